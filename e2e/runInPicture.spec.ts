@@ -6,6 +6,9 @@ import { readFile } from 'node:fs/promises';
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
+import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
+import { ClipDialogDriver } from '../src/cli/bench/clipDialogDriver.ts';
+import { createExperimentInput, experimentHash } from '../src/session/experiments/experimentInput.ts';
 
 /** Downloads the image from the Share dialog, and returns its bytes as a Latin-1 string. */
 async function savePicture(page: Page, format: 'PNG' | 'SVG', view?: string): Promise<string> {
@@ -94,6 +97,70 @@ test('a picture can’t be saved before its timeline has loaded', { tag: '@full'
   expect(new Set(await previews.evaluate((seen) => seen.map((svg) => ['>S1', '>S2', '>S3'].every((node) => svg.includes(node)))))).toEqual(
     new Set([true]),
   );
+});
+
+test('a picture’s sentences keep their width where the viewer has other fonts', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  await playground.cluster.write('x', 'שלום');
+  await playground.cluster.run(300);
+  const svg = Buffer.from(await savePicture(page, 'SVG', 'Whole'), 'latin1').toString();
+  const viewer = await page.context().newPage();
+  const measure = async (markup: string, hasText: string) => {
+    await viewer.setContent(markup);
+    return viewer
+      .locator('text', { hasText })
+      .first()
+      .evaluate((text: SVGTextElement) => text.getBBox().width);
+  };
+  for (const text of ['leads', 'שלום']) {
+    const natural = await measure(svg.replaceAll(/ textLength="[^"]*"/g, ''), text);
+    const substituted = await measure(`<style>text { font-family: monospace }</style>${svg}`, text);
+    expect(Math.abs(substituted / natural - 1), text).toBeLessThan(0.1);
+  }
+});
+
+/** Imitates fingerprinting protection: flips the bits of `mask` in every byte that the page reads from a canvas. */
+function falsifyPixels(mask: number): void {
+  const { prototype } = CanvasRenderingContext2D;
+  prototype.getImageData = new Proxy(Reflect.get(prototype, 'getImageData'), {
+    apply(read, context, area) {
+      const image = Reflect.apply(read, context, area) as ImageData;
+      image.data.set(image.data.map((byte) => byte ^ mask));
+      return image;
+    },
+  });
+}
+
+test('fingerprinting protection that would garble a file is reported, and slight noise is not', { tag: '@full' }, async ({ page }) => {
+  const blocked = 'fingerprinting protection would garble this file';
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  await page.evaluate(falsifyPixels, 3);
+  expect(await savePicture(page, 'PNG')).toContain('IHDR');
+  await page.evaluate(falsifyPixels, 128);
+  expect(await savePicture(page, 'SVG')).toContain('leads');
+
+  const downloads: string[] = [];
+  page.on('download', (file) => downloads.push(file.suggestedFilename()));
+  const picture = page.getByRole('region', { name: 'Picture' });
+  for (const name of ['Save', 'Copy picture']) {
+    await page.keyboard.press('Shift+S');
+    await picture.getByRole('button', { name }).click();
+    await expect.soft(picture.getByRole('status')).toContainText(blocked);
+    await page.keyboard.press('Escape');
+  }
+  const clip = await ClipDialogDriver.open(page);
+  await clip.saveButton.click();
+  await expect.soft(clip.dialog).toContainText(blocked);
+  await page.keyboard.press('Escape');
+
+  await page.goto(`./${experimentHash(createExperimentInput(smallExperiment))}`);
+  await new ExperimentsPageObject(page).waitForResult();
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('menuitem', { name: 'PNG' }).click();
+  await expect(playground.messages).toContainText(blocked);
+  expect(downloads).toEqual([]);
 });
 
 test('a handout has all its pages, and a column for each index', { tag: '@full' }, async ({ page }) => {

@@ -11,6 +11,7 @@ import type { ExperimentValueOrigin } from '../../session/experiments/experiment
 import type { TrialId } from '../../session/experiments/trialProtocol.ts';
 import type { ExperimentAdviceText } from './experimentAdvice.ts';
 import { experimentWords } from './experimentWords.ts';
+import { canvasBlocked } from './exportWords.ts';
 import { capitalize, countWithNoun } from './nouns.ts';
 
 const { measures, time } = experimentWords;
@@ -149,6 +150,7 @@ export const experimentPageWords = {
     json: { label: 'This question', detail: 'A file to change, and to open here again' },
     incomplete: 'Wait for all runs',
     invalid: 'Correct the marked field first',
+    canvasBlocked,
     failed: (reason: string) => `The picture couldn’t be made: ${reason}.`,
   },
   link: { button: 'Link', title: 'A link to this question', detail: 'It holds your numbers, and gives everyone the same dots.' },

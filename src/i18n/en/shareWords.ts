@@ -6,6 +6,7 @@ import type { RunBranchInfo } from '../../session/contract/frame.ts';
 import type { RunFingerprint, ShareLinkErrorReason } from '../../session/links/linkContents.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import { plainText, say, type SentenceBuildersByKind, buildSentenceForKind } from '../text.ts';
+import { canvasBlocked } from './exportWords.ts';
 import { countWithNoun } from './nouns.ts';
 import { formatFailureReason } from './refusals.ts';
 import { playbackWords } from './transportWords.ts';
@@ -122,6 +123,7 @@ export const imageExportWords = {
   copy: 'Copy picture',
   copied: 'Copied. A pasted picture may lose its run. Save the picture to keep the run in it.',
   notCopied: 'Your browser blocked the clipboard. Save the picture instead.',
+  canvasBlocked,
   notMade: 'This browser can’t make a picture that large. Choose a smaller width, or SVG.',
   /** Returns the image's alternative text. */
   alt: (headline: string, name: string, time: string) => `${name}, at ${time}. ${headline}`,

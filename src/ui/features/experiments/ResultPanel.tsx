@@ -19,6 +19,7 @@ import { DotPlot, StatisticsTable } from './DotPlot.tsx';
 import { RealSystemConfigDialog } from './RealSystemConfigDialog.tsx';
 import { CURVE_DASHES } from './paintPlot.ts';
 import type { PlotChartType } from './plotGeometry.ts';
+import { CanvasBlockedError } from '../../viz/canvasPixels.ts';
 import styles from './Experiments.module.css';
 
 type ResultView = PlotChartType | 'table';
@@ -96,6 +97,10 @@ export function ExportButtons({ form }: { form: PlotChartType }) {
   const system = useExperiment(({ plan }) => plan.system) ?? 'etcd';
   const isInvalid = useExperiment(({ invalid }) => invalid.length > 0);
   const close = (): void => setOpen(null);
+  const showFailure = (error: unknown): void => {
+    const reason = error instanceof Error ? error.message : String(error);
+    page.notify('bad', error instanceof CanvasBlockedError ? words.save.canvasBlocked : words.save.failed(reason));
+  };
   return (
     <>
       <Menu
@@ -110,10 +115,7 @@ export function ExportButtons({ form }: { form: PlotChartType }) {
           ...RESULT_EXPORT_FORMATS.map((format) => ({
             ...words.save[format],
             disabledReason: isInvalid ? words.save.invalid : isComplete || format === 'json' ? null : words.save.incomplete,
-            run: () =>
-              void downloadExperimentResult(format, form, words).catch((error: unknown) =>
-                page.notify('bad', words.save.failed(error instanceof Error ? error.message : String(error))),
-              ),
+            run: () => void downloadExperimentResult(format, form, words).catch(showFailure),
           })),
           'separator',
           {

@@ -14,6 +14,7 @@ import { createSvgElement } from '../../viz/svgElement.ts';
 import { SvgContext } from '../../viz/svgContext.ts';
 import { columnLabelWrapper, paintPlot, type PlotPaintContext, wrapText } from './paintPlot.ts';
 import { type PlotChartType, computePlotGeometry } from './plotGeometry.ts';
+import { canvasToPng } from '../../viz/canvasPixels.ts';
 
 export const RESULT_EXPORT_FORMATS = ['csv', 'svg', 'png', 'json'] as const;
 
@@ -55,9 +56,7 @@ export async function downloadExperimentResult(
   Object.assign(canvas, { width: SHEET.sharpness * SHEET.width, height: SHEET.sharpness * sheet.height });
   ctx.scale(SHEET.sharpness, SHEET.sharpness);
   sheet.draw(ctx);
-  const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
-  if (drawn === null) throw new Error('the browser has no room for it');
-  return downloadBlob(new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), link, headline)], { type: 'image/png' }), name);
+  return downloadBlob(new Blob([embedRunInPng(await canvasToPng(canvas), link, headline)], { type: 'image/png' }), name);
 }
 
 /**

@@ -30,6 +30,7 @@ import { ClipRange } from './ClipRange.tsx';
 import { ClipRenderer } from './ClipRenderer.tsx';
 import type { ClipViews } from './ClipSheet.tsx';
 import { encodeClip } from './encodeClip.ts';
+import { CanvasBlockedError } from '../../../viz/canvasPixels.ts';
 import styles from './ClipDialog.module.css';
 
 interface ClipSettings {
@@ -165,7 +166,7 @@ function ClipOptions({ settings: { plan, theme, format }, speeds, onChange }: Cl
 /** Owns the renderer and the export in progress. Both end when the dialog closes. */
 function useClipExport(run: SavedRun, end: number, views: ClipViews) {
   const firstWords = useWords();
-  const words = useLazyDialogWords().clip;
+  const { clip: words, pictures } = useLazyDialogWords();
   const [renderer, setRenderer] = useState<ClipRenderer | null>(null);
   const [percent, setPercent] = useState<number | null>(null);
   const [outcome, setOutcome] = useState<{ readonly text: string; readonly failed: boolean } | null>(null);
@@ -203,7 +204,8 @@ function useClipExport(run: SavedRun, end: number, views: ClipViews) {
       const advice = fitting === null ? '' : ` ${words.largeGif(GIF_TARGET_BYTES, fitting)}`;
       setOutcome({ text: words.saved(name, file.size) + advice, failed: false });
     } catch (error) {
-      if (!signal.aborted) fail(error);
+      if (error instanceof CanvasBlockedError) setOutcome({ text: pictures.canvasBlocked, failed: true });
+      else if (!signal.aborted) fail(error);
     }
     onProgress(null);
   };

@@ -4,6 +4,7 @@ import type { Theme } from '../picture/OffscreenImageContent.tsx';
 import { CLIP_FORMATS, type ClipFormat } from './clipFormats.ts';
 import { clipFramePositions, type ClipPlan } from './clipPlan.ts';
 import type { ClipRenderer } from './ClipRenderer.tsx';
+import { assertCanvasReadable } from '../../../viz/canvasPixels.ts';
 
 interface ClipJob {
   readonly plan: ClipPlan;
@@ -16,6 +17,7 @@ interface ClipJob {
 
 /** Resolves to the clip's file. Rejects if `signal` is aborted. */
 export async function encodeClip(renderer: ClipRenderer, { plan, theme, format, signal, onProgress }: ClipJob): Promise<Blob> {
+  if (format === 'gif') assertCanvasReadable();
   const { width, height, framesPerSecond } = CLIP_FORMATS[format];
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { willReadFrequently: true });

@@ -24,6 +24,7 @@ import { domToSvg } from './domToSvg.ts';
 import { loadSvgImage, svgDataUrl } from './svgImage.ts';
 import { createSvgElement } from '../../../viz/svgElement.ts';
 import { normalizeTypedNumbers } from '../../../../base/typedNumbers.ts';
+import { assertCanvasReadable, CanvasBlockedError, canvasToPng } from '../../../viz/canvasPixels.ts';
 import styles from './ImageExport.module.css';
 
 interface ImageSettingsFormProps {
@@ -120,21 +121,17 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
     },
     [width, run, describe],
   );
-  const make = (as: ImageFormat): Promise<Blob> => {
-    if (picture === null) return Promise.reject(new Error('it isn’t drawn yet'));
-    return as === 'svg' ? Promise.resolve(svgFile(picture)) : pngFile(picture);
-  };
+  const showFailure = (otherwise: string) => (error: unknown) =>
+    setStatusText(error instanceof CanvasBlockedError ? words.canvasBlocked : otherwise);
   const save = (): void => {
-    make(format).then(
-      (made) => downloadBlob(made, fileOf(format)),
-      () => setStatusText(words.notMade),
-    );
+    setStatusText(null);
+    imageFile(picture, format).then((file) => downloadBlob(file, fileOf(format)), showFailure(words.notMade));
   };
   const copy = (): void => {
-    copyToClipboard(make('png'), 'image/png').then(
-      () => setStatusText(words.copied),
-      () => setStatusText(words.notCopied),
-    );
+    const file = imageFile(picture, 'png');
+    // The clipboard replaces the file's error with its own.
+    const copied = copyToClipboard(file, 'image/png').finally(() => file);
+    copied.then(() => setStatusText(words.copied), showFailure(words.notCopied));
   };
   return (
     <section className={styles.part} aria-labelledby="share-picture">
@@ -227,20 +224,22 @@ function captureSvgImage(sheet: HTMLElement, { width, run, description }: Pick<S
   return { svg: new XMLSerializer().serializeToString(picture), width, height, run, description };
 }
 
-function svgFile({ svg }: SvgImage): Blob {
-  return new Blob([svg], { type: 'image/svg+xml' });
+async function imageFile(picture: SvgImage | null, format: ImageFormat): Promise<Blob> {
+  if (picture === null) throw new Error('the picture isn’t drawn yet');
+  if (format === 'png') return pngFile(picture);
+  // Hundreds of messages are embedded as a bitmap, which was read from a canvas.
+  if (picture.svg.includes('<image ')) assertCanvasReadable();
+  return new Blob([picture.svg], { type: 'image/svg+xml' });
 }
 
-/** Rasterises the image as a PNG with the run embedded. Rejects if the browser can't allocate a canvas of that size. */
+/** Rasterises the image as a PNG with the run embedded. */
 async function pngFile({ svg, width, height, run, description }: SvgImage): Promise<Blob> {
   const image = await loadSvgImage(svg);
   const canvas = document.createElement('canvas');
   canvas.width = width;
   canvas.height = height;
   canvas.getContext('2d')?.drawImage(image, 0, 0, width, height);
-  const drawn = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
-  if (drawn === null) throw new Error(`no room for ${width} × ${height} px`);
-  return new Blob([embedRunInPng(new Uint8Array(await drawn.arrayBuffer()), run, description)], { type: 'image/png' });
+  return new Blob([embedRunInPng(await canvasToPng(canvas), run, description)], { type: 'image/png' });
 }
 
 const formats = ['png', 'svg'] as const;
