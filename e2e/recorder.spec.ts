@@ -62,6 +62,7 @@ test('steps are edited, moved and deleted, and an invalid edit changes nothing',
   const clock = async () => Math.round((await recorder.playground.cluster.now()).time);
   await recorder.press('500 ms');
   const field = page.getByRole('textbox', { name: 'New value for 500 ms' });
+  await expect(field).toHaveAttribute('autocapitalize', 'off');
   await field.fill('soon');
   await field.press('Enter');
   await expect(page.getByRole('listitem').getByRole('alert')).toContainText(/Step 3: expected .* found "soon"/);

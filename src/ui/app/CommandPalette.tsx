@@ -21,6 +21,7 @@ import {
   searchOnlyPaletteItems,
 } from './paletteItems.ts';
 import { useActionContext } from './useActionContext.ts';
+import { VERBATIM_INPUT } from '../components/verbatimInput.ts';
 import styles from './CommandPalette.module.css';
 
 interface PaletteResults {
@@ -149,7 +150,7 @@ export function CommandPalette({ onClose }: { onClose: () => void }) {
           aria-activedescendant={found[at] === undefined ? undefined : `${listId}-${at}`}
           aria-label={words.title}
           placeholder={words.hint}
-          spellCheck={false}
+          {...VERBATIM_INPUT}
           autoFocus
           value={query}
           onChange={(event) => {

@@ -7,6 +7,7 @@ import type { FormFieldError, NumberRangeDraft } from '../state/formDrafts.ts';
 import { useLazyDialogWords, useAllWords } from '../state/language.tsx';
 import { SegmentedControl } from './Controls.tsx';
 import { PaperSectionTag } from './InlineMarks.tsx';
+import { VERBATIM_INPUT } from './verbatimInput.ts';
 import styles from './Field.module.css';
 
 /** Renders an on/off switch with a label and an optional explanation. */
@@ -135,7 +136,7 @@ export function InputField({ value, onChange, placeholder, isText = false, extra
         remarks={frame.remarks}
         remarksId={`${id}-remarks`}
         onChange={onChange}
-        {...(isText && { inputMode: 'text', autoCapitalize: 'off', spellCheck: false })}
+        {...(isText && { inputMode: 'text', ...VERBATIM_INPUT })}
       />
       {frame.unit !== undefined && <span className={styles.unit}>{frame.unit}</span>}
       {extra}

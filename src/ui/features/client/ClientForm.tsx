@@ -23,6 +23,7 @@ import {
   resetDraftForNewRun,
   type RequestDraft,
 } from './requestDraft.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './ClientBar.module.css';
 
 /** Lets the user choose the read mode, which decides how (and whether) a read is linearizable (thesis §6.4). */
@@ -134,9 +135,7 @@ function Field({
       value={text}
       disabled={disabled}
       autoComplete="off"
-      autoCapitalize="off"
-      autoCorrect="off"
-      spellCheck={false}
+      {...VERBATIM_INPUT}
       onChange={(event) => onChange(event.target.value)}
     />
   );
@@ -316,7 +315,7 @@ function SessionField({ client, reads, onChange }: { client: ClientId; reads: bo
           maxLength={NODE_ID_MAX}
           placeholder={words.none}
           autoComplete="off"
-          spellCheck={false}
+          {...VERBATIM_INPUT}
           onChange={(event) => onChange(event.target.value.trim())}
         />
       </label>

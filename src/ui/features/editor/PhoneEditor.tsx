@@ -17,6 +17,7 @@ import { AnnotatedEditor, ExecutedLinesAnnouncer } from './UserCodeEditor.tsx';
 import { findNodeFieldCompletions } from './editorSetup.ts';
 import styles from './PhoneEditor.module.css';
 import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotations.tsx';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 
 /** Returns the editor's annotations. During a course step, it omits those in the functions that later steps ask for. */
 function useAnnotationsWithoutSolutions(): EditorAnnotations {
@@ -155,9 +156,7 @@ function SingleLineEditor({
           value={lines[line - 1]?.slice(indent.length) ?? ''}
           rows={3}
           autoFocus
-          autoCapitalize="off"
-          autoCorrect="off"
-          spellCheck={false}
+          {...VERBATIM_INPUT}
           enterKeyHint="done"
           onChange={({ currentTarget }) => write(currentTarget)}
           onKeyDown={(event) => {

@@ -30,6 +30,7 @@ import {
   stopTrials,
   useExperiment,
 } from '../../state/experiments/experimentStore.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './Experiments.module.css';
 
 export function ExperimentHeader({ onFile }: { onFile: () => void }) {
@@ -172,7 +173,7 @@ function FieldRow({ field, value }: { field: ExperimentInputField; value: Experi
           value={text}
           style={{ width: `${Math.min(18, Math.max(field.kind === 'count' ? 3 : 9, text.length + 1)) + 2}ch` }}
           autoComplete="off"
-          spellCheck={false}
+          {...VERBATIM_INPUT}
           aria-invalid={isWrong || undefined}
           aria-describedby={`${id}-hint`}
           onFocus={(event) => event.target.select()}

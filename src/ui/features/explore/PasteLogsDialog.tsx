@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './ExploreSections.module.css';
 
 export function PasteLogsDialog({ onOpen, onClose }: { onOpen: (files: readonly File[]) => void; onClose: () => void }) {
@@ -32,7 +33,7 @@ export function PasteLogsDialog({ onOpen, onClose }: { onOpen: (files: readonly 
         aria-label={words.field}
         rows={12}
         wrap="off"
-        spellCheck={false}
+        {...VERBATIM_INPUT}
         autoFocus
         value={text}
         onChange={({ target }) => setText(target.value)}

@@ -21,6 +21,7 @@ import { useHomeworkWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { navigate, revealOpenedRun } from '../../state/navigation.ts';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './HomeworkPage.module.css';
 
 /** Shows one row per answer, each with a button that opens its run. */
@@ -160,7 +161,7 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
       }}
     >
       <label htmlFor={id}>{words.field}</label>
-      <textarea id={id} rows={10} spellCheck={false} value={text} onChange={({ target }) => setText(target.value)} />
+      <textarea id={id} rows={10} {...VERBATIM_INPUT} value={text} onChange={({ target }) => setText(target.value)} />
       {isNone && <p role="alert">{words.none}</p>}
       <div className={styles.buttons}>
         <Button onClick={open}>{words.file}</Button>

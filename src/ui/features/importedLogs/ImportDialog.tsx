@@ -18,6 +18,7 @@ import {
 } from '../../state/importedLogs/importLogFiles.ts';
 import { type LogImportState, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './ImportDialog.module.css';
 
 const RANGE_FORM = 'log-range';
@@ -34,6 +35,7 @@ function RangeForm({ whole, offered }: OversizedLogs) {
   const field = {
     className: styles.field,
     autoComplete: 'off',
+    ...VERBATIM_INPUT,
     'aria-invalid': isWrong || undefined,
     'aria-describedby': `${RANGE_FORM}-state`,
   };
@@ -105,8 +107,7 @@ function ExpressionForm({ file, before, onDone }: { file: File; before: string |
       <textarea
         autoFocus
         rows={4}
-        spellCheck={false}
-        autoCapitalize="off"
+        {...VERBATIM_INPUT}
         autoComplete="off"
         className={styles.source}
         aria-label={expression.label}

@@ -20,6 +20,7 @@ import { useImportedLogWords } from '../../state/language.tsx';
 import { EventIcon } from './EventMark.tsx';
 import { LogLineLink } from './LogLineLink.tsx';
 import { useNodeNames } from './useNodeNames.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './LogTextPanel.module.css';
 
 const LINE_PX = 23;
@@ -217,6 +218,7 @@ function FindField() {
         placeholder={words.find(lines)}
         aria-label={words.findLabel}
         data-find
+        {...VERBATIM_INPUT}
         onChange={({ target }) => {
           search.current += 1;
           setQuery(target.value);

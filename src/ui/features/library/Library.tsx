@@ -16,6 +16,7 @@ import { DifficultyLevel, LibraryCard, type OpenLibraryRunHandler } from './Libr
 import { LibraryNav } from './LibraryNav.tsx';
 import { type LibraryItem, type LibrarySection, librarySections } from './librarySections.ts';
 import { RecentRuns, useSavedRuns } from './RecentRuns.tsx';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './Library.module.css';
 
 interface CardSectionProps {
@@ -84,7 +85,7 @@ function Search({ query, onChange, onEnter, onDown, onLeave }: SearchProps) {
         value={query}
         placeholder={words.search}
         aria-label={words.searchLabel}
-        spellCheck={false}
+        {...VERBATIM_INPUT}
         autoComplete="off"
         onChange={(event) => onChange(event.target.value)}
         onKeyDown={(event) => {

@@ -7,6 +7,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { editRecording, recorderStore, saveDraft } from '../../state/recorder/recording.ts';
 import { changeDraft, closeDraft, type StepDraft } from '../../state/recorder/stepDrafts.ts';
 import { useRecorderWords } from '../../state/recorder/useRecording.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './Steps.module.css';
 
 export function StepForm({ draft, autoFocus }: { draft: StepDraft; autoFocus: boolean }) {
@@ -35,7 +36,7 @@ export function StepForm({ draft, autoFocus }: { draft: StepDraft; autoFocus: bo
           autoFocus={autoFocus}
           data-code
           rows={3}
-          spellCheck={false}
+          {...VERBATIM_INPUT}
           aria-label={words.editJson}
           value={text}
           onChange={({ target }) => changeDraft(id, { text: target.value })}

@@ -10,6 +10,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { editRecording, recorderStore, saveDraft } from '../../state/recorder/recording.ts';
 import { changeDraft, closeDraft, openDraft, stepDraftStore } from '../../state/recorder/stepDrafts.ts';
 import { useRecorderWords } from '../../state/recorder/useRecording.ts';
+import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './Steps.module.css';
 
 interface StepSentenceProps {
@@ -76,6 +77,7 @@ function TypedValue({ part, scenario, index }: Pick<StepSentenceProps, 'scenario
       className={styles.input}
       aria-label={words.newValue(part.text)}
       inputMode={typeof part.names.value === 'number' ? 'decimal' : 'text'}
+      {...VERBATIM_INPUT}
       size={Math.max(4, text.length)}
       value={text}
       onFocus={({ target }) => target.select()}
