@@ -1,7 +1,8 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
-import { Playground } from './support/playground.ts';
+import { Fingers } from './support/fingers.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 const time = (page: Page) => page.getByRole('region', { name: 'Time' });
 const button = (page: Page, name: string) => time(page).getByRole('button', { name, exact: true });
@@ -215,5 +216,48 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       .flatMap(({ functions }) => functions.map(({ ranges }) => ranges[0]?.count ?? 0));
     // A step takes about 30,000 calls, or 165,000 if the layout components re-render too.
     expect(calls.reduce((sum, count) => sum + count, 0) / steps).toBeLessThan(80_000);
+  });
+});
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ everything: true, hasTouch: true });
+
+  for (const [control, role, name] of [
+    ['the timeline’s axis', 'slider', 'Playhead'],
+    ['the closed time bar', 'slider', 'Playhead'],
+    ['a divider', 'separator', 'Width of the stage'],
+  ] as const)
+    test(`a second finger doesn’t take over ${control}`, async ({ page }) => {
+      const playground = await Playground.open(page);
+      await playground.elect();
+      if (control === 'the closed time bar') await button(page, 'Timeline').tap();
+      const fingers = await Fingers.on(page);
+      const target = page.getByRole(role, { name });
+      const { x, y } = await centerOf(target);
+      await fingers.press({ x, y });
+      await fingers.moveBy(-30, 0);
+      await playground.idle();
+      const value = await target.getAttribute('aria-valuenow');
+      await fingers.press(role === 'slider' ? { x: x - 60, y } : { x: x - 30, y: y + 60 }, 1);
+      await fingers.moveBy(-400, 0, 1);
+      await fingers.liftAll();
+      await playground.idle();
+      expect(await target.getAttribute('aria-valuenow')).toBe(value);
+    });
+
+  test('the timeline still follows the playhead after a touch with a hand resting elsewhere', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.cluster.until((frame) => frame.time > 5000);
+    const fingers = await Fingers.on(page);
+    const playhead = page.getByRole('slider', { name: 'Playhead' });
+    const middle = await centerOf(page.getByRole('group', { name: 'Timeline', exact: true }));
+    await fingers.press({ x: 150, y: 450 }, 1);
+    await fingers.press(middle);
+    await fingers.liftAll();
+    await playground.key('Home');
+    // The axis is back at the start only if a tap on it seeks to an early time.
+    await page.touchscreen.tap(middle.x, (await centerOf(playhead)).y);
+    await expect(playhead).not.toHaveAttribute('aria-valuenow', '0');
+    expect(Number(await playhead.getAttribute('aria-valuenow'))).toBeLessThan(2000);
   });
 });

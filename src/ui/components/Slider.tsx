@@ -2,6 +2,7 @@
 import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
 import { usePage } from '../state/PageProvider.tsx';
 import { pointerPositionIn } from '../state/highlights.ts';
+import { usePointerDrag } from '../state/pointerDrag.ts';
 import { stepBack, stepForward } from '../state/stepping.ts';
 import { LazyBoundary, lazyComponent } from './lazyComponent.tsx';
 import styles from './Slider.module.css';
@@ -24,9 +25,8 @@ export function Slider(props: SliderProps) {
  */
 export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { onScrub: (px: number) => void }) {
   const page = usePage();
-  const scrub = (event: PointerEvent<HTMLDivElement>): void => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId)) onScrub(pointerPositionIn(event.currentTarget, event).x);
-  };
+  const scrub = (event: PointerEvent): void => onScrub(pointerPositionIn(event.currentTarget, event).x);
+  const drag = usePointerDrag(scrub, scrub);
   const onKey = (event: KeyboardEvent): void => {
     if (event.shiftKey || event.altKey || event.metaKey) return;
     // The timeline would replace this slider, which has the focus.
@@ -37,21 +37,5 @@ export function PlayheadSlider({ onScrub, ...rest }: ComponentProps<'div'> & { o
     else return;
     event.preventDefault();
   };
-  return (
-    <div
-      {...rest}
-      role="slider"
-      tabIndex={0}
-      aria-valuemin={0}
-      aria-valuemax={0}
-      aria-valuenow={0}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        scrub(event);
-      }}
-      onPointerMove={scrub}
-      onKeyDown={onKey}
-    />
-  );
+  return <div {...rest} role="slider" tabIndex={0} aria-valuemin={0} aria-valuemax={0} aria-valuenow={0} {...drag} onKeyDown={onKey} />;
 }

@@ -1,6 +1,7 @@
 /** The draggable divider that resizes the text column, the stage or the open time bar. */
-import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import { pointerPositionIn } from '../../state/highlights.ts';
+import { usePointerDrag } from '../../state/pointerDrag.ts';
 import { panelSizeLimits, setPanelSize, useLayoutState, type ResizablePanel } from '../../state/layoutStore.ts';
 import { useWords } from '../../state/language.tsx';
 import styles from './SplitHandle.module.css';
@@ -29,20 +30,14 @@ export function SplitHandle({ of, usual }: { of: ResizablePanel; usual: number }
   const words = useWords().app.split[of];
   const size = useLayoutState((state) => state[of]) ?? usual;
   const { across, before, step, ariaScale } = kinds[of];
-  const held = useRef(false);
-  const grip = (event: PointerEvent<HTMLDivElement>) => {
-    if (event.button !== 0) return;
-    held.current = true;
-    event.currentTarget.setPointerCapture(event.pointerId);
-  };
-  const drag = (event: PointerEvent<HTMLDivElement>) => {
+  const drag = usePointerDrag((event) => {
     const around = event.currentTarget.parentElement;
-    if (!held.current || around === null) return;
+    if (around === null) return;
     const all = across === 'x' ? around.clientWidth : around.clientHeight;
     const at = pointerPositionIn(around, event)[across];
     const px = before ? at : all - at;
     setPanelSize(of, of === 'stageShare' ? px / all : px);
-  };
+  });
   const onKeyDown = (event: KeyboardEvent) => {
     const [less, more] = across === 'x' ? ['ArrowLeft', 'ArrowRight'] : ['ArrowUp', 'ArrowDown'];
     if (event.key !== less && event.key !== more) return;
@@ -62,9 +57,7 @@ export function SplitHandle({ of, usual }: { of: ResizablePanel; usual: number }
       aria-valuemin={Math.round(ariaScale * min)}
       aria-valuemax={Math.round(ariaScale * max)}
       title={words.title}
-      onPointerDown={grip}
-      onPointerMove={drag}
-      onLostPointerCapture={() => (held.current = false)}
+      {...drag}
       onDoubleClick={() => setPanelSize(of, null)}
       onKeyDown={onKeyDown}
     />

@@ -1,9 +1,10 @@
 /** Renders the timeline of imported logs on a canvas, and handles zooming, panning and clicks. */
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { labReportOf, selectLogEvent, useImportedLogsState, useCurrentImportedLogs } from '../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
+import { dragThreshold, usePointerDrag } from '../../state/pointerDrag.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { readCanvasPalette } from '../../viz/canvasPalette.ts';
@@ -26,8 +27,6 @@ import {
 import styles from './LogTimeline.module.css';
 
 const ZOOM_STEP = 1.5;
-/** A pointer that moves no further than this counts as a click rather than a drag. */
-const CLICK_PX = 4;
 
 /** Shows the imported logs as a timeline with one row per node. A click selects the log line of the nearest event. */
 export function LogTimeline() {
@@ -87,7 +86,7 @@ export function LogTimeline() {
     };
   }, [scene, words]);
 
-  const drag = useRef<{ readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
+  const pointerHandlers = usePanAndClick(scene, (next) => setView(clampAxisRange(next, whole)));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === '+' || event.key === '=') setView(zoomAxisRange(view, ZOOM_STEP, at, whole));
@@ -111,25 +110,7 @@ export function LogTimeline() {
             zoomAxisRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole),
           );
       }}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        drag.current = { x: pointerPositionIn(event.currentTarget, event).x, view, moved: false };
-      }}
-      onPointerMove={(event) => {
-        if (drag.current === null || scene === null) return;
-        const { x } = pointerPositionIn(event.currentTarget, event);
-        if (Math.abs(x - drag.current.x) > CLICK_PX) drag.current.moved = true;
-        if (!drag.current.moved) return;
-        const by = xToAxis(scene, drag.current.x) - xToAxis(scene, x);
-        setView(clampAxisRange({ from: drag.current.view.from + by, to: drag.current.view.to + by }, whole));
-      }}
-      onPointerCancel={() => (drag.current = null)}
-      onPointerUp={(event) => {
-        const { x, y } = pointerPositionIn(event.currentTarget, event);
-        if (drag.current?.moved === false && scene !== null) selectLogEvent(findEventNearPointer(scene, x, y));
-        drag.current = null;
-      }}
+      {...pointerHandlers}
     >
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
       {scene !== null &&
@@ -147,4 +128,29 @@ export function LogTimeline() {
         })}
     </div>
   );
+}
+
+function usePanAndClick(scene: LogTimelineDrawingInput | null, onPan: (view: AxisRange) => void) {
+  const press = useRef<{ readonly pointer: number; readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
+  const drag = usePointerDrag(
+    (event) => {
+      if (press.current === null || scene === null) return;
+      const { x } = pointerPositionIn(event.currentTarget, event);
+      if (Math.abs(x - press.current.x) >= dragThreshold(event)) press.current.moved = true;
+      if (!press.current.moved) return;
+      const by = xToAxis(scene, press.current.x) - xToAxis(scene, x);
+      onPan({ from: press.current.view.from + by, to: press.current.view.to + by });
+    },
+    (event) => {
+      const { x } = pointerPositionIn(event.currentTarget, event);
+      press.current = scene && { pointer: event.pointerId, x, view: scene.view, moved: false };
+    },
+  );
+  const end = (event: PointerEvent): void => {
+    if (press.current?.pointer !== event.pointerId) return;
+    const { x, y } = pointerPositionIn(event.currentTarget, event);
+    if (event.type === 'pointerup' && !press.current.moved && scene !== null) selectLogEvent(findEventNearPointer(scene, x, y));
+    press.current = null;
+  };
+  return { ...drag, onPointerUp: end, onPointerCancel: end };
 }

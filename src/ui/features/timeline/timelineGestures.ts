@@ -3,6 +3,7 @@
 import { type D3ZoomEvent, select, zoom, type ZoomBehavior } from 'd3';
 import type { PageController } from '../../../session/contract/page.ts';
 import { pointerPositionIn } from '../../state/highlights.ts';
+import { dragThreshold } from '../../state/pointerDrag.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { stepBack, stepForward } from '../../state/stepping.ts';
 import { type TimelineZoomTransform, createTimelineZoomTransform } from './timelineView.ts';
@@ -57,7 +58,20 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
     },
     options,
   );
-  surface.addEventListener('pointerdown', () => on.onHover(null), options);
+  surface.addEventListener(
+    'pointerdown',
+    (event) => {
+      behaviour.clickDistance(dragThreshold(event));
+      on.onHover(null);
+    },
+    options,
+  );
+  // d3 takes a finger anywhere on the screen for half of a pinch, and never sees it lift. Show it only those on the timeline.
+  surface.addEventListener('touchstart', (event) => Object.defineProperty(event, 'touches', { value: event.targetTouches }), {
+    ...options,
+    capture: true,
+    passive: true,
+  });
   surface.addEventListener('pointerleave', () => on.onHover(null), options);
   surface.addEventListener(
     'click',
@@ -97,7 +111,8 @@ function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): 
         [0, 0],
         [surface.clientWidth * pageZoom(), surface.clientHeight * pageZoom()],
       ])
-      .clickDistance(4)
+      // A touch screen can be plugged in after the page has loaded.
+      .touchable(true)
       // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
       .filter((event: Event) => !isSideways(event) && !(event instanceof MouseEvent && event.button !== 0))
       .on('start', () => on.onBusy(true))
@@ -127,7 +142,7 @@ function attachScrubbing(axis: HTMLElement, surface: HTMLElement, on: TimelineGe
   axis.addEventListener(
     'pointerdown',
     (event) => {
-      if (event.button !== 0) return;
+      if (event.button !== 0 || held !== null) return;
       held = event.pointerId;
       axis.setPointerCapture(held);
       on.onHover(null);
@@ -148,7 +163,7 @@ function attachScrubbing(axis: HTMLElement, surface: HTMLElement, on: TimelineGe
     on.onScrubEnd();
   };
   axis.addEventListener('pointerup', end, options);
-  axis.addEventListener('pointercancel', end, options);
+  axis.addEventListener('lostpointercapture', end, options);
 }
 
 // The keys of the playhead's slider handle. They do the same as the page's global shortcuts.

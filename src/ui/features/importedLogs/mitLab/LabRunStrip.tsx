@@ -6,6 +6,7 @@ import type { LabReport } from '../../../../session/importedLogs/lab/labReport.t
 import { eventAtTime, leaderStretches, spreadLabels } from '../../../../session/importedLogs/lab/runOverview.ts';
 import { termColors } from '../../../components/termColors.ts';
 import { pointerPositionIn } from '../../../state/highlights.ts';
+import { usePointerDrag } from '../../../state/pointerDrag.ts';
 import { selectLogEvent, useCurrentImportedLogs } from '../../../state/importedLogs/importedLogsStore.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
 import { useElementSize } from '../../../state/useElementSize.ts';
@@ -30,8 +31,9 @@ export function LabRunStrip({ report }: { report: LabReport }) {
   const endMs = Math.max(report.test.endMs, logs.read.trace.events.at(-1)?.time ?? 0) || 1;
   const stretches = useMemo(() => leaderStretches(logs, endMs), [logs, endMs]);
   const xOf = (ms: number): number => MARGIN + (ms / endMs) * (width - 2 * MARGIN);
-  const seek = (event: PointerEvent<HTMLDivElement>): void =>
+  const seek = (event: PointerEvent): void =>
     selectLogEvent(eventAtTime(logs, ((pointerPositionIn(event.currentTarget, event).x - MARGIN) / (width - 2 * MARGIN)) * endMs));
+  const drag = usePointerDrag(seek, seek);
   // The page's own keys move by one event.
   const jump = ({ key }: KeyboardEvent): void => {
     if (key === 'Home' || key === 'End') selectLogEvent(eventAtTime(logs, key === 'Home' ? -1 : endMs));
@@ -50,12 +52,7 @@ export function LabRunStrip({ report }: { report: LabReport }) {
       aria-valuetext={time}
       tabIndex={0}
       onKeyDown={jump}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        seek(event);
-      }}
-      onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}
+      {...drag}
     >
       {width > 2 * MARGIN && (
         <svg aria-hidden>
