@@ -1,7 +1,8 @@
 /** Browser tests of stories: the narration appears beside the stage, and playback stops at the end of each chapter. */
 import { expect, type Page, test } from './support/test.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
-import { Playground } from './support/playground.ts';
+import { Fingers } from './support/fingers.ts';
+import { centerOf, Playground } from './support/playground.ts';
 import { storyWords } from '../src/i18n/en/story.ts';
 
 const column = (page: Page) => page.getByRole('region', { name: 'Story' });
@@ -191,4 +192,22 @@ test('a story’s header names the dissertation, and a known bug only in that bu
   await expect(column(page)).toContainText('Known bug 14');
   await page.goto('./#comparison=rolling-upgrade');
   await expect(page.getByRole('region', { name: 'Comparison' })).toContainText('Story · ');
+});
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ hasTouch: true });
+
+  test('a swipe changes the chapter, and two resting fingers don’t', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#scenario=figure-8-overwritten&at=c');
+    await expect(column(page)).toContainText('On three of five');
+    const fingers = await Fingers.on(page);
+    const { x, y } = await centerOf(column(page));
+    await fingers.press({ x: x + 60, y });
+    await fingers.press({ x: x - 60, y }, 1);
+    await fingers.liftAll();
+    await playground.idle();
+    await expect(playground.headline).toContainText('S1 leads term 4.');
+    await fingers.drag({ x, y }, 100, 0);
+    await expect(playground.headline).toContainText('S5 leads term 3.');
+  });
 });

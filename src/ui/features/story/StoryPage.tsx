@@ -28,20 +28,24 @@ interface StoryPageProps {
 export function StoryPage({ view, clusterName, playButton, children }: StoryPageProps) {
   const page = usePage();
   const { story, place, open, ended } = view;
-  const pressed = useRef(0);
+  const pressed = useRef<number | null>(null);
   const isManual = useClusterState(({ setup }) => setup.network.mode === 'manual');
   const isAhead = useClusterState(({ frame }) => chapterProgress(story, frame) !== null);
   const playing = usePageState((state) => state.playing);
   const words = useAllWords().story;
   // Below a story's closing text, the hint would be out of view.
   const hint = view.isUnscripted && isManual && <p>{words.manualRun}</p>;
-  const onPointerUp = ({ clientX, pointerType }: PointerEvent): void => {
-    if (pointerType !== 'touch') return;
+  const onPointerUp = ({ clientX, pointerType, isPrimary }: PointerEvent): void => {
+    if (pointerType !== 'touch' || !isPrimary || pressed.current === null) return;
     if (clientX < pressed.current - MIN_SWIPE_PX) goToNextChapter(page);
     else if (clientX > pressed.current + MIN_SWIPE_PX) goToPreviousChapter(page);
   };
   return (
-    <div className={styles.page} onPointerDown={({ clientX }) => (pressed.current = clientX)} onPointerUp={onPointerUp}>
+    <div
+      className={styles.page}
+      onPointerDown={({ clientX, isPrimary }) => (pressed.current = isPrimary ? clientX : null)}
+      onPointerUp={onPointerUp}
+    >
       <ScrollableTextPane
         page={[story.name, place.is, open?.at.event, ended].join()}
         footer={<PageButtons view={view} playButton={playButton} />}
