@@ -1,7 +1,8 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { expect, test } from './support/test.ts';
-import { Playground } from './support/playground.ts';
+import { Fingers } from './support/fingers.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 test('a click on a node says why it leads and what its crash would do; its menu isolates it, and its badge restarts it', async ({
   page,
@@ -151,5 +152,47 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.idle();
     await playground.select(leader);
     await expect(playground.inspector).toContainText('other programs have its processor 90 % of the time');
+  });
+});
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ everything: true, hasTouch: true });
+
+  test('a finger draws a cut while a palm lands, and moves the end of the cut', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const fingers = await Fingers.on(page);
+    await page.getByRole('button', { name: 'Cut links' }).tap();
+    const top = await playground.positionOf('S1');
+    await fingers.press({ x: top.x - 150, y: top.y + 55 });
+    await fingers.moveBy(100, 0);
+    await fingers.press(await playground.positionOf('S3'), 1);
+    await fingers.moveBy(150, 0);
+    await fingers.liftAll();
+    await expect(page.locator('[data-cut=both]')).toHaveCount(4);
+    const end = await centerOf(page.locator('[data-handle]').last());
+    await fingers.drag(end, top.x - end.x, 0);
+    await expect(page.locator('[data-cut=both]')).toHaveCount(2);
+  });
+
+  test('a finger drags a message off its link', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const fingers = await Fingers.on(page);
+    await playground.cluster.until(({ nodes }) => Object.values(nodes).some(({ role }) => role === 'candidate'));
+    await playground.cluster.run(10);
+    const requests = playground.messageInFlight(/^RequestVote S/);
+    await expect(requests).toHaveCount(4);
+    await fingers.drag(await centerOf(requests.last().locator('circle').first()), 0, 200);
+    await expect(requests).toHaveCount(3);
+  });
+
+  test('the end of a long press chooses nothing from the menu that it opened', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const fingers = await Fingers.on(page);
+    await fingers.pen('mousePressed', await playground.positionOf('S1'));
+    const crash = await centerOf(page.getByRole('menuitem', { name: /^Crash/ }).first());
+    await fingers.pen('mouseMoved', crash);
+    await fingers.pen('mouseReleased', crash);
+    await page.getByRole('menuitem', { name: /^Freeze/ }).tap();
+    await expect(playground.node('S1')).toHaveAccessibleName(/frozen/);
   });
 });

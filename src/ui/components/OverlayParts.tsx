@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react';
 import { DropdownMenu, Popover as Radix } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { type MouseEvent, type ReactNode, useRef } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import type { Point } from '../viz/geometry.ts';
@@ -43,6 +43,12 @@ function MenuItems({ entries }: Pick<MenuProps, 'entries'>) {
 }
 
 function MenuSurface({ label, entries, align, side = 'bottom' }: Required<Omit<MenuProps, 'trigger'>> & { side?: 'bottom' | 'right' }) {
+  // A menu can open under a finger or pen that is still down. Lifting it must not choose an item.
+  const pressed = useRef(false);
+  const ignoreOpeningPress = (event: MouseEvent): void => {
+    const { pointerType } = event.nativeEvent as PointerEvent;
+    if (!pressed.current && (pointerType === 'touch' || pointerType === 'pen')) event.stopPropagation();
+  };
   return (
     <DropdownMenu.Portal>
       <DropdownMenu.Content
@@ -52,7 +58,13 @@ function MenuSurface({ label, entries, align, side = 'bottom' }: Required<Omit<M
         align={align}
         sideOffset={6}
         collisionPadding={8}
-        onCloseAutoFocus={preventAutoFocus}
+        onCloseAutoFocus={(event) => {
+          pressed.current = false;
+          preventAutoFocus(event);
+        }}
+        onPointerDownCapture={() => (pressed.current = true)}
+        onPointerUpCapture={ignoreOpeningPress}
+        onClickCapture={ignoreOpeningPress}
       >
         <MenuItems entries={entries} />
       </DropdownMenu.Content>

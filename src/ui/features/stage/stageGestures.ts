@@ -2,7 +2,7 @@
 // that cuts network links, and dragging a message.
 //
 // One set of listeners on the SVG root serves all elements, which identify themselves with data attributes. A press that is
-// released within 5 px is a click, and a touch or pen held there for 500 ms opens the context menu. Once the pointer moves
+// released in place is a click, and a touch or pen held there for 500 ms opens the context menu. Once the pointer moves
 // further, the press becomes a drag. On the handle of a cut line, it moves that end. With the cutting tool, or with Alt outside
 // nodes and messages, it draws a new cut line. Otherwise, on a message, it drags the message.
 
@@ -11,11 +11,11 @@ import type { ClientId, NodeId } from '../../../raft/types.ts';
 import type { StagePointerTool } from '../../../session/contract/pageState.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId, VirtualMs } from '../../../trace/ids.ts';
+import { dragThreshold } from '../../state/pointerDrag.ts';
 import { distance, type Point, type Segment } from '../../viz/geometry.ts';
 import { messageDragOutcome, type MessageDragOutcome, type MessageTrack } from '../../viz/messageTracks.ts';
 
 const LONG_PRESS_MS = 500;
-const DRAG_THRESHOLD_PX = 5;
 const MIN_CUT_LENGTH = 12;
 
 /** A message that the user is dragging. `outcome` is what releasing it at `at` would do. */
@@ -82,7 +82,10 @@ export class StageGestures {
   }
 
   readonly pointerDown = (event: StagePointer): void => {
-    if (event.button !== 0 || this.#press !== null) return;
+    if (event.button !== 0 || this.#isDragging()) return;
+    // A second finger is ignored. Otherwise the earlier press gives way: it is a palm, or was released outside the diagram.
+    if (event.pointerType === 'touch' && this.#press?.moved === false) return;
+    this.#release();
     const target = this.#findTarget(event);
     const client = clientPoint(event);
     const timer = event.pointerType === 'mouse' ? null : window.setTimeout(() => this.#longPress(), LONG_PRESS_MS);
@@ -96,7 +99,7 @@ export class StageGestures {
     const client = clientPoint(event);
     const at = this.#delegate().toStage(client);
     if (!press.moved) {
-      if (distance(press.client, client) < DRAG_THRESHOLD_PX) return;
+      if (distance(press.client, client) < dragThreshold(event)) return;
       press.moved = true;
       stopTimer(press);
       this.#beginDrag(press, at);
@@ -120,7 +123,9 @@ export class StageGestures {
     else if (!press.moved) this.#delegate().onClick(press.target, press.client, press.alt);
   };
 
-  readonly cancel = (): void => {
+  /** Abandons the gesture, unless the event is about another pointer, such as a palm that the system has rejected. */
+  readonly cancel = (event?: StagePointer): void => {
+    if (event && event.pointerId !== this.#press?.pointer) return;
     const dragged = this.#drag !== null;
     this.#release();
     if (dragged) this.#delegate().onDragEnd(null);
@@ -128,6 +133,8 @@ export class StageGestures {
 
   readonly contextMenu = (event: StageMouse): void => {
     event.preventDefault();
+    // Some systems send this event for a finger or palm that rests.
+    if (this.#press?.timer && (this.#isDragging() || this.#delegate().tool === 'slice')) return;
     this.cancel();
     const target = this.#findTarget(event);
     // When opened by keyboard (Menu key or Shift+F10), the menu appears at the focused element.
@@ -149,7 +156,7 @@ export class StageGestures {
 
   #longPress(): void {
     const press = this.#press;
-    if (press === null || press.moved) return;
+    if (press === null || press.moved || this.#delegate().tool === 'slice') return;
     this.#release();
     this.#delegate().onContextMenu(press.target, press.client);
   }
@@ -189,10 +196,14 @@ export class StageGestures {
     this.#showDrag(slice, drag);
   }
 
+  #isDragging(): boolean {
+    return this.#slice !== null || this.#drag !== null;
+  }
+
   #release(): void {
     if (this.#press !== null) stopTimer(this.#press);
     this.#press = null;
-    if (this.#slice !== null || this.#drag !== null) this.#setDrag(null, null);
+    if (this.#isDragging()) this.#setDrag(null, null);
   }
 }
 
