@@ -12,6 +12,8 @@ const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?`;
 const BY_MONTH = String.raw`(?:[A-Za-z\u00C0-\u1FFF]{3,5}|\d\d?[月월])\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOCK}`;
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)';
+/** The level and package with which etcd's text lines begin if their timestamps were removed. */
+const ETCD_LEVEL = String.raw`[CEWNIDT] \| [a-z][\w/.-]*: `;
 
 /** Patterns for the start of the programs' own lines. No wrapper looks like these, so they can also be searched for within a line. */
 const PROGRAM_LINE_START = [
@@ -24,7 +26,7 @@ const PROGRAM_LINE_START = [
   ...systemDefinitions.map(({ lineStart }) => lineStart.source),
 ].join('|');
 export const UNPREFIXED_LOG_LINE_PATTERN = new RegExp(
-  String.raw`^(?:${PROGRAM_LINE_START}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`,
+  String.raw`^(?:${PROGRAM_LINE_START}|${ETCD_LEVEL}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`,
 );
 const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
 
@@ -34,7 +36,7 @@ const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
  */
 export const LOG_LINE_PREFIXES = [
   // docker compose, goreman and foreman
-  String.raw`(?:(?<time>${CLOCK}) +)?(?<writer>[\w.@-]+) +\|`,
+  String.raw`(?:(?<time>${CLOCK}) +)?(?!${ETCD_LEVEL})(?<writer>[\w.@-]+) +\|`,
   // journalctl -o short…, with-unit; syslog and rsyslog
   String.raw`(?:<\d+>)?(?:[A-Z][a-z]{2} (?=\d{4}))?(?<time>${BY_MONTH}|${DATED}|\d{10}\.\d+|\[ *\d+\.\d+(?: <[ \d.*]+>)? *\])(?: [A-Z]{3,5}| [+-]\d\d)? (?<writer>\w[\w.-]*) (?!raft:|${LEVEL}:)(?<program>[A-Za-z\d][\w./@-]*)(?:\[(?<pid>\d+)\])?:(?= |$)`,
   // kubectl --timestamps, CRI, GitHub Actions, and Grafana's text export, which has the time twice

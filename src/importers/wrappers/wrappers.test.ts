@@ -83,3 +83,14 @@ it.each(
   expect(told(text)).toEqual(told(sampleLogLines.join('\n')));
   expect(importTexts(text).lanes[0]?.label).toBe('cp-0');
 });
+
+it('tells etcd’s levels from node names when the timestamps are gone', () => {
+  const labels = (prefix: string): string[] =>
+    importTexts(bare.map((line) => `${prefix} raft: ${line}\n`).join('')).lanes.map(({ label }) => label);
+  for (const level of 'CEWNIDT') {
+    expect(labels(`${level} |`)).toEqual(labels(''));
+    expect(labels(`17:44:46.328 ${level} |`)).toEqual(labels(''));
+    expect(labels(`cp-0 | ${level} |`)).toEqual(['cp-0']);
+    expect(labels(`${level} | 2026-11-27 17:44:46.328000 I |`)).toEqual([level]);
+  }
+});
