@@ -19,6 +19,7 @@ import { detectUnsupportedSystem } from './unsupportedSystems.ts';
 import type { KnownMember } from './why/memberNameResolver.ts';
 import type { UnwrappedLine } from './wrappers/storeRecords.ts';
 import { LogFileLayout } from './wrappers/fileLayout.ts';
+import { LineStamper, type StampedLine } from './wrappers/lineStamper.ts';
 import type { ReportPeriod } from './why/reportPeriod.ts';
 
 /** One input file for `importLogs`, with options for reading it. */
@@ -124,18 +125,23 @@ export class LogFileReader {
     const isServerLog = this.format?.isServerLog === true;
     // The readers of the other formats extract the timestamp themselves.
     const needsStamp = isServerLog || this.format?.id === 'jepsen';
-    const handleLine = (text: string, line: number): void => {
-      const heading = isServerLog && !layout.isNewestFirst && text.startsWith('==> ') ? FILE_HEADING.exec(text.trimEnd())?.[1] : undefined;
-      if (heading !== undefined) return void this.#headings.push({ line, writer: parseRotatedName(heading).path });
-      const current = this.#withHeading(layout.unwrap(text), line);
+    const readLine = ({ found: current, line, stamp }: StampedLine): void => {
       if (current.writer !== record.writer) this.#lastLineByWriter.set(record.writer, record.line);
       this.linesRead += 1;
       record.line = line;
       record.writer = current.writer;
-      if (needsStamp) record.stamp = layout.stampOf(current);
+      if (needsStamp) record.stamp = stamp;
       if (isServerLog) record.collector.line(current.text, line, current.writer || null, record.stamp);
       reader.line(current.text);
       if (this.#checksForOtherFormat) this.#noteOtherFormat(current.text);
+    };
+    const stamper = new LineStamper(layout, readLine);
+    const handleLine = (text: string, line: number): void => {
+      const heading = isServerLog && !layout.isNewestFirst && text.startsWith('==> ') ? FILE_HEADING.exec(text.trimEnd())?.[1] : undefined;
+      if (heading !== undefined) return void this.#headings.push({ line, writer: parseRotatedName(heading).path });
+      const current = this.#withHeading(layout.unwrap(text), line);
+      if (needsStamp) stamper.add(current, line);
+      else readLine({ found: current, line, stamp: null });
     };
     const isPlain = !layout.isNewestFirst && !layout.isHardWrapped;
     const { starts, isOpen } = yield* scanLines(bytes, encoding, this.#decode, {
@@ -150,6 +156,7 @@ export class LogFileReader {
         handleLine(this.#joinedLine(line), line);
       if (i % LINES_PER_YIELD === 0) yield bytes.length;
     }
+    stamper.flush();
     this.#lastLineByWriter.set(record.writer, record.line);
     record.collector.endOfLines();
   }

@@ -149,6 +149,7 @@ export class ParsedEventCollector {
   resolution = Infinity;
   first: LogTimeMs | null = null;
   parsedLines = 0;
+  hasZonelessTimes = false;
   readonly #warnings: WarningCollector;
   readonly #rows = new NumberColumn(Int32Array);
   #cluster: number | null = null;
@@ -186,6 +187,7 @@ export class ParsedEventCollector {
     if (stamp.ms < before) this.#warnings.add('clockBack', this, { ms: before - stamp.ms });
     this.#clocks.set(clockOwner, stamp.ms);
     this.time = stamp.ms;
+    this.hasZonelessTimes ||= stamp.zone === null;
     this.first = Math.min(this.first ?? Infinity, stamp.ms);
     this.latest = Math.max(this.latest ?? -Infinity, stamp.ms);
     if (stamp.resolution < this.resolution) this.resolution = stamp.resolution;

@@ -65,3 +65,15 @@ it.each([
 it('reads the journal’s host after a month in any other language', () => {
   expect(stripLogLineWrappers(`ينا 02 12:00:09 ${KILLED}`).writer).toBe('h1');
 });
+
+it.each([
+  ['after summer time begins', '2026-03-08', 'Mar 08 01:59:50', 'Mar 08 03:00:05', 'Mar 08 03:00:10', '07:00:05'],
+  ['before summer time begins', '2026-03-08', 'Mar 08 01:59:50', 'Mar 08 01:59:55', 'Mar 08 03:00:10', '06:59:55'],
+  ['after summer time ends', '2026-11-01', 'Nov 01 01:59:50', 'Nov 01 01:00:05', 'Nov 01 01:00:10', '07:00:05'],
+  ['before summer time ends', '2026-11-01', 'Nov 01 01:59:50', 'Nov 01 01:59:55', 'Nov 01 01:00:10', '06:59:55'],
+])('dates a line of systemd just %s', (_, day, above, killed, below, expected) => {
+  const next = won(`${day}T07:00:10.000Z`).replace('leader at term 2', 'follower at term 3');
+  const [report] = importTexts(`${above} h1 etcd[5]: ${won(`${day}T06:59:50.000Z`)}${killed} ${KILLED}${below} h1 etcd[6]: ${next}`).why;
+  const cited = report?.changes[0]?.went.flatMap(({ lines }) => lines).find(({ line }) => line === 2);
+  expect(cited?.at).toBe(Date.parse(`${day}T${expected}Z`));
+});

@@ -168,7 +168,7 @@ function zoneMinutes(text: string, at: number): number | null {
 }
 
 /** Converts a Gregorian date to days since 1970. Years are counted from March, so that a leap day is the last day of its year. */
-function daysSince1970(year: number, month: number, day: number): number {
+export function daysSince1970(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + day - 1;
   return y * 365 + Math.floor(y / 4) - Math.floor(y / 100) + Math.floor(y / 400) + dayOfYear - 719_468;

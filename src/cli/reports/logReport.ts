@@ -197,6 +197,7 @@ export function changeJson(trace: ImportedTrace, report: LeaderChangeReport, cha
     to: labelOf(report, to),
     withoutLeaderMs,
     ...(change.mayBeLonger && { mayBeLonger: true }),
+    ...(change.maySpanClockChange === true && { maySpanClockChange: true }),
     cause,
     certain,
     alternatives: change.rivals ?? [],

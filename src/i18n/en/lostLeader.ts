@@ -37,7 +37,7 @@ import {
   statedReasonQuestion,
 } from './lostLeaderClauses.ts';
 import { describeMissingLogs } from './lostLeaderCoverage.ts';
-import { formatLeaderlessTime, othersMayLead, withoutLeader } from './lostLeaderDuration.ts';
+import { clockChangeDoubt, formatLeaderlessTime, othersMayLead, withoutLeader } from './lostLeaderDuration.ts';
 import {
   assumptionAboutVoters,
   cutOffFollowers,
@@ -359,7 +359,11 @@ export const lostLeaderWords = {
   label: 'Why the leader changed',
   inProductTerms,
   headline: (report: LeaderChangeReport, change?: LeaderChange) =>
-    inProductTerms(report, twoClustersOf(report, change) + headline(report, change)),
+    inProductTerms(
+      report,
+      twoClustersOf(report, change) +
+        [headline(report, change), clockChangeDoubt(change ?? report.changes[report.main])].join(' ').trimEnd(),
+    ),
   summary(report: LeaderChangeReport, change?: LeaderChange) {
     const main = change === undefined ? report.main : report.changes.indexOf(change);
     // The details are from the lines around the main change.

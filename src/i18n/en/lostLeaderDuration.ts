@@ -41,10 +41,25 @@ export function othersMayLead(report: LeaderChangeReport, { loss, went, cause, w
   return `${membersWithoutLogs(report)}, whose logs are missing, may have ${loss === 'reported' ? 'kept it or elected another' : 'elected a leader'}.`;
 }
 
+export function clockChangeDoubt(change: LeaderChange | undefined): string {
+  return change?.maySpanClockChange === true
+    ? 'The duration is in doubt, and may be an hour too long: the times have no zone, and all logs are silent in an hour that some clocks skip for daylight saving time.'
+    : '';
+}
+
 /** Formats the time without a leader for the table of changes. If the logs begin or end without a leader, there is no upper bound. */
-export function formatLeaderlessTime({ from, to, withoutLeaderMs, mayBeLonger, leaderlessUntil, until }: LeaderChange): string {
+export function formatLeaderlessTime({
+  from,
+  to,
+  withoutLeaderMs,
+  mayBeLonger,
+  maySpanClockChange,
+  leaderlessUntil,
+  until,
+}: LeaderChange): string {
   if (leaderlessUntil !== null && leaderlessUntil >= until) return 'not over';
   if (withoutLeaderMs === null) return 'unknown';
-  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs) + (mayBeLonger ? ' unless noticed late' : '');
-  return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${formatDuration(withoutLeaderMs[0])}`;
+  const doubt = maySpanClockChange === true ? ' unless the clocks changed' : '';
+  if (from !== null && to !== null) return formatDurationRange(withoutLeaderMs) + (doubt || (mayBeLonger ? ' unless noticed late' : ''));
+  return withoutLeaderMs[0] < 1 ? 'unknown' : `at least ${formatDuration(withoutLeaderMs[0])}${doubt}`;
 }

@@ -36,6 +36,7 @@ export type TraceBeforeLeaderAnalysis = Omit<ImportedTrace, 'why'>;
 export interface FileLeaderLossEvidence {
   readonly collector: EvidenceCollector;
   readonly events: EventList;
+  readonly hasZonelessTimes: boolean;
 }
 
 interface ClusterEvidence {

@@ -16,6 +16,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import type { LineRef } from '../references.ts';
 import { type EvidenceIndex, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { buildEvidenceIndexes, type TraceBeforeLeaderAnalysis, type FileLeaderLossEvidence } from './buildEvidenceIndexes.ts';
+import { markClockChanges } from './clockChanges.ts';
 import { findDetails } from './details/findDetails.ts';
 import { markDoubtedLeaders } from './doubtedLeaders.ts';
 import { clockDifferences, explainChanges, tenureStatement } from './explainChanges.ts';
@@ -61,7 +62,8 @@ export function* explainLeaderChanges(
       built.push(buildReport(evidence, cluster, skew, period));
     yield null;
   }
-  const reports = markDoubtedLeaders({ ...trace, why: built });
+  const isZoneless = records.some(({ hasZonelessTimes }) => hasZonelessTimes);
+  const reports = markDoubtedLeaders({ ...trace, why: isZoneless ? markClockChanges(built, indexes, trace.events) : built });
   const main = mostSevereLeaderReport(reports);
   if (main === undefined) return reports;
   const index = indexes[main.cluster] as EvidenceIndex;

@@ -308,6 +308,8 @@ export interface LeaderChange extends LossDiagnosis {
   readonly isDated: boolean;
   /** True if the upper bound holds only if the members that noticed the loss weren't frozen, which a missing log could show. */
   readonly mayBeLonger: boolean;
+  /** True if the durations may include an hour that the clocks skipped when daylight saving time began. */
+  readonly maySpanClockChange?: boolean;
   /** True if the change was intended (a stop, a transfer or a removal) and caused no outage. */
   readonly wanted: boolean;
   /** True if the change was intended, but members were without a leader for longer than two elections take. */

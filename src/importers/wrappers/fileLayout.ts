@@ -57,6 +57,7 @@ export class LogFileLayout {
   readonly #shift: number = 0;
   /** The program's own time in the last line that had one. It gives the year to a wrapper's time. */
   #lastOwnTime: LogTimeMs = 0;
+  #isZoneless = false;
   /** Both times of each writer's last line that had two. They show when only one of the clocks changes to or from summer time. */
   readonly #lastTimes = new Map<string, readonly [own: LogTimeMs, wrapper: string]>();
   /** True if lines have both a wrapper's timestamp and their own. */
@@ -105,7 +106,9 @@ export class LogFileLayout {
   /** Returns the timestamp that the program itself wrote, with its time zone resolved. */
   ownStampOf(text: string): Timestamp | null {
     const stamp = this.zone.resolve(this.#format.stampOf(text));
-    if (stamp !== null) this.#lastOwnTime = stamp.ms;
+    if (stamp === null) return null;
+    this.#lastOwnTime = stamp.ms;
+    this.#isZoneless = stamp.zone === null;
     return stamp;
   }
 
@@ -121,10 +124,17 @@ export class LogFileLayout {
     if (own !== null && time !== '') this.#lastTimes.set(writer, [own.ms, time]);
     const outer = own === null ? parseWrapperTimestamp(time) : null;
     if (outer !== null && !this.#isWrapped) return this.zone.resolve(outer);
-    return outer === null ? own : { ms: this.#withYear(outer.ms) + this.#currentShift(writer), resolution: outer.resolution };
+    if (outer === null) return own;
+    return { ms: this.#withYear(outer.ms) + this.shiftOf(writer), resolution: outer.resolution, ...(this.#isZoneless && { zone: null }) };
   }
 
-  #currentShift(writer: string): number {
+  /** Returns both times of the writer's last line that had two. Each such line gives a new array. */
+  lastTimesOf(writer: string): readonly [own: LogTimeMs, wrapper: string] | undefined {
+    return this.#lastTimes.get(writer);
+  }
+
+  /** Returns the offset in ms from the wrapper's clock to the program's, as of the writer's last line. */
+  shiftOf(writer: string): number {
     const [own = 0, time = ''] = this.#lastTimes.get(writer) ?? [];
     const outer = parseWrapperTimestamp(time);
     return outer === null ? this.#shift : this.#shift + (asZoneDifference(own - this.#withYear(outer.ms) - this.#shift) ?? 0);
