@@ -22,10 +22,15 @@ function narrowLog({ times, slacks }: LogLinesOfWriter, previous = -Infinity, fo
     const time = times[i] ?? 0;
     const slack = slacks[i] ?? 0;
     const before = times[i - 1] ?? previous;
-    if (before > time && before < time + slack) [times[i], slacks[i]] = [before, time + slack - before];
+    if (Number.isNaN(slack) && before > time) times[i] = before;
+    else if (before > time && before < time + slack) [times[i], slacks[i]] = [before, time + slack - before];
   }
+  let latest = following;
   for (let i = times.length - 1; i >= 0; i -= 1) {
-    const left = (times[i + 1] ?? following) + (slacks[i + 1] ?? 0) - (times[i] ?? 0);
+    // Look past lines without a timestamp, such as blank ones and grep's separators.
+    if (Number.isNaN(slacks[i])) continue;
+    const left = latest - (times[i] ?? 0);
     if (left >= 0 && left < (slacks[i] ?? 0)) slacks[i] = left;
+    latest = (times[i] ?? 0) + (slacks[i] ?? 0);
   }
 }
