@@ -3,12 +3,18 @@ import type { ArchiveKind } from './archiveKind.ts';
 import type { LogFormatId, LineRef } from './references.ts';
 import type { UnsupportedSystem } from './unsupportedSystems.ts';
 
+export type CopyDamage = 'quotedPrintable' | 'sideBySide' | 'lineBreaksLost';
+
 /** The kinds of problem that an imported file can have. */
 export type ImportWarningKind =
   /** No line matches a known format, so the file was skipped. */
   | 'unknownFormat'
   /** The file is a damaged or unsupported archive, and was skipped. */
   | 'archive'
+  /** The file was damaged in copying, and was skipped. */
+  | CopyDamage
+  /** A pager has cut off the end of a line. */
+  | 'cutByPager'
   /** The file has its newest line first, and was read backwards. */
   | 'newestFirst'
   /** Duplicates of lines that were already read, in this file or in another. */

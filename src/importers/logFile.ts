@@ -4,6 +4,7 @@
  */
 import type { Resumable } from '../base/resumable.ts';
 import { detectArchiveKind } from './archiveKind.ts';
+import { detectCopyDamage, detectPagerWidth } from './copyDamage.ts';
 import type { LogFormatDefinition, LogLineParser, ParsedEventCollector } from './recorder.ts';
 import type { LogLineRegex } from './formats/expression.ts';
 import { raftosFormat } from './formats/raftos.ts';
@@ -61,6 +62,7 @@ export class LogFileReader {
   readonly #decode: TextDecodeFunction;
   readonly #layout: LogFileLayout | undefined;
   readonly #reader: LogLineParser | undefined;
+  readonly #pagerWidth: number | undefined;
   #lines: Pick<ImportedFile, 'lineStarts' | 'firstLine' | 'encoding' | 'isOpen'>;
   /** The number of the newest line of each writer (host, pod or container). */
   readonly #lastLineByWriter = new Map<string, number>();
@@ -77,7 +79,9 @@ export class LogFileReader {
     this.#lines = { lineStarts: new Uint32Array(1), firstLine, encoding: detectEncoding(bytes), isOpen: false };
     this.format = this.#chooseFormat();
     if (this.format === undefined) return;
-    this.#layout = new LogFileLayout(source.head ?? firstLinesOfFile(bytes, decode, this.#lines.encoding), this.format);
+    const head = this.#head();
+    this.#layout = new LogFileLayout(head, this.format);
+    this.#pagerWidth = this.format.isServerLog === true ? detectPagerWidth(head) : undefined;
     record.collector.profiles = this.format.profiles ?? [];
     record.collector.searchesPhrases = this.format.findsEvidence !== true;
     this.#reader = this.format.reader(record);
@@ -139,7 +143,7 @@ export class LogFileReader {
     const handleLine = (text: string, line: number): void => {
       const heading = isServerLog && !layout.isNewestFirst && text.startsWith('==> ') ? FILE_HEADING.exec(text.trimEnd())?.[1] : undefined;
       if (heading !== undefined) return void this.#headings.push({ line, writer: parseRotatedName(heading).path });
-      const current = this.#withHeading(layout.unwrap(text), line);
+      const current = this.#withHeading(layout.unwrap(this.#withoutCutWord(text, line)), line);
       if (needsStamp) stamper.add(current, line);
       else readLine({ found: current, line, stamp: null });
     };
@@ -152,13 +156,24 @@ export class LogFileReader {
     if (layout.isNewestFirst) this.#warnings.add('newestFirst', { file: record.file, line: firstLine });
     for (let i = 0; !isPlain && i < starts.length - 1; i += 1) {
       const line = layout.isNewestFirst ? lastLineNumber(this.#lines) - i : firstLine + i;
-      if (!layout.isHardWrapped || layout.joiner(this.#rawLine(line - 1), this.#rawLine(line)) === null)
+      if (!layout.isHardWrapped || layout.continuation(this.#rawLine(line - 1), this.#rawLine(line)) === null)
         handleLine(this.#joinedLine(line), line);
       if (i % LINES_PER_YIELD === 0) yield bytes.length;
     }
     stamper.flush();
     this.#lastLineByWriter.set(record.writer, record.line);
     record.collector.endOfLines();
+  }
+
+  #head(): readonly string[] {
+    return this.#source.head ?? firstLinesOfFile(this.#source.bytes, this.#decode, this.#lines.encoding);
+  }
+
+  /** Warns of a line that a pager has cut off, and drops its last word, which may be the start of a longer term or id. */
+  #withoutCutWord(text: string, line: number): string {
+    if (text.length !== this.#pagerWidth || !text.endsWith('>')) return text;
+    this.#warnings.add('cutByPager', { file: this.record.file, line });
+    return text.slice(0, Math.max(text.lastIndexOf(' '), text.lastIndexOf(',')));
   }
 
   /** Attributes a line that names no writer to the file in the nearest `tail` heading above it. */
@@ -255,9 +270,9 @@ export class LogFileReader {
     if (this.#layout?.isHardWrapped !== true) return whole;
     for (let [above, at] = [whole, line + 1]; ; at += 1) {
       const below = this.#rawLine(at);
-      const joint = this.#layout.joiner(above, below);
-      if (joint === null) return whole;
-      whole += joint + below;
+      const more = this.#layout.continuation(above, below);
+      if (more === null) return whole;
+      whole += more;
       above = below;
     }
   }
@@ -277,6 +292,12 @@ export class LogFileReader {
     if (expression !== undefined) return expression.format(name);
     if (format === undefined && isRaftosStateMachine(name)) return raftosFormat;
     const detected = format === undefined ? detectFormat(bytes, this.#decode, this.#lines.encoding) : { format, also: null };
+    const chosen = logFormats.find(({ id }) => id === detected?.format);
+    const damage = chosen === undefined || chosen.isServerLog === true ? detectCopyDamage(this.#head()) : undefined;
+    if (damage !== undefined) {
+      this.#warnings.add(damage, place);
+      return undefined;
+    }
     if (detected === null) {
       const system = detectUnsupportedSystem(firstLinesOfFile(bytes, this.#decode, this.#lines.encoding));
       this.#warnings.add('unknownFormat', place, system && { system });
@@ -285,7 +306,7 @@ export class LogFileReader {
     const { also } = detected;
     this.#checksForOtherFormat = also === null;
     if (also !== null) this.#warnings.add('mixed', { ...place, line: also.line }, { format: also.format });
-    return logFormats.find(({ id }) => id === detected.format);
+    return chosen;
   }
 }
 

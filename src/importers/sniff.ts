@@ -15,6 +15,7 @@ import type { LogFormatId } from './references.ts';
 import { systemDefinitions } from './systems/definitions.ts';
 import { systemFormat } from './systems/systemReader.ts';
 import { stripLogLineWrappers } from './wrappers/unwrap.ts';
+import { detectHardWrapping, rejoinLines } from './wrappers/hardWrapping.ts';
 import { detectLogTableColumns } from './wrappers/fileLayout.ts';
 
 /** The result of format detection: the format, and the line that identified it. */
@@ -59,7 +60,8 @@ export function firstLinesOfFile(bytes: Uint8Array, decode: TextDecodeFunction, 
 /** Returns the format that matches most of the examined lines. Returns null if no line matches any format, or if the file is an archive. */
 export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction, encoding = detectEncoding(bytes)): DetectedFormat | null {
   if (detectArchiveKind(bytes) !== null) return null;
-  const columns = detectLogTableColumns(firstLinesOfFile(bytes, decode, encoding));
+  const head = firstLinesOfFile(bytes, decode, encoding);
+  const columns = detectLogTableColumns(head);
   const matches = new Map<DetectableFormat, { count: number; line: number; text: string; from: number; to: number }>();
   let [read, until] = [0, Infinity];
   const examine = (whole: string, line: number): void => {
@@ -79,6 +81,12 @@ export function detectFormat(bytes: Uint8Array, decode: TextDecodeFunction, enco
   };
   const scan = scanLines(bytes, encoding, decode, { line: examine, warn: () => undefined });
   while (scan.next().done !== true) if (read > until) break;
+  // Wrapping may have split every signature.
+  const wrapping = matches.size === 0 ? detectHardWrapping(head) : null;
+  if (wrapping !== null) {
+    read = 0;
+    rejoinLines(wrapping, head).forEach((line, i) => examine(line, i + 1));
+  }
   const [best, second] = [...matches].toSorted(([, a], [, b]) => b.count - a.count);
   if (best === undefined) return null;
   const [{ id }, { line, text, from, to }] = best;

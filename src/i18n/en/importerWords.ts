@@ -135,6 +135,25 @@ const evidenceUnits: Readonly<Record<LogCheckId, readonly [one: string, many: st
 
 type Files = Pick<ImportedTrace, 'files'>;
 
+const copyDamages = {
+  quotedPrintable: 'it’s encoded for email (quoted-printable). Open it in a mail program, and copy the text from there.',
+  sideBySide: 'it has several panes side by side. Save each on its own, as with tmux capture-pane -p -J -S -.',
+  lineBreaksLost: 'its line breaks were lost. Copy the log again as plain text, or ask for the file.',
+};
+
+function describeArchive(file: string, archive: ImportWarning['archive']): string {
+  if (archive === 'journal') return `${file} is a binary journal. Save it as text with journalctl --file, then open that.`;
+  if (archive === 'tooManyEntries')
+    return `${file} wasn’t opened in full: the limit for archives is ${formatWithCommas(ARCHIVE_LIMITS.entries)} entries in all, folders included. Unpack it, then open only the logs.`;
+  if (archive === 'tooLarge')
+    return `${file} is left out: the limit for archives is ${ARCHIVE_LIMITS.bytes / 1e9} GB unpacked in all, and a .tar.gz counts twice. Unpack it, then open the logs.`;
+  if (archive === 'tooDeep')
+    return `${file} is left out: the limit for archives inside each other is ${ARCHIVE_LIMITS.depth} levels. Unpack it, then open the logs.`;
+  return archive === 'gzip' || archive === 'zip' || archive === 'tar'
+    ? `${file} is a ${archive} archive that couldn’t be opened in full. It may be damaged, locked or empty. Unpack it, then open the logs.`
+    : `${file} is an archive (${archive}). Only gzip, zip and tar are opened here, so unpack it first.`;
+}
+
 function describeWarning(trace: Files, { kind, count, format, ms, archive, field, system, ...at }: ImportWarning): string {
   const where = formatLineRef(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
@@ -145,16 +164,13 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
         ? `${file}: no format fits any line of this file, so it’s left out.`
         : describeUnsupportedLog(file, system);
     case 'archive':
-      if (archive === 'journal') return `${file} is a binary journal. Save it as text with journalctl --file, then open that.`;
-      if (archive === 'tooManyEntries')
-        return `${file} wasn’t opened in full: the limit for archives is ${formatWithCommas(ARCHIVE_LIMITS.entries)} entries in all, folders included. Unpack it, then open only the logs.`;
-      if (archive === 'tooLarge')
-        return `${file} is left out: the limit for archives is ${ARCHIVE_LIMITS.bytes / 1e9} GB unpacked in all, and a .tar.gz counts twice. Unpack it, then open the logs.`;
-      if (archive === 'tooDeep')
-        return `${file} is left out: the limit for archives inside each other is ${ARCHIVE_LIMITS.depth} levels. Unpack it, then open the logs.`;
-      return archive === 'gzip' || archive === 'zip' || archive === 'tar'
-        ? `${file} is a ${archive} archive that couldn’t be opened in full. It may be damaged, locked or empty. Unpack it, then open the logs.`
-        : `${file} is an archive (${archive}). Only gzip, zip and tar are opened here, so unpack it first.`;
+      return describeArchive(file, archive);
+    case 'quotedPrintable':
+    case 'sideBySide':
+    case 'lineBreaksLost':
+      return `${file} is left out: ${copyDamages[kind]}`;
+    case 'cutByPager':
+      return `${where} was cut off at the edge of the screen${more}. Save the log to a file, or use journalctl --no-pager.`;
     case 'newestFirst':
       return `${file} has its newest line first, so it was turned round.`;
     case 'repeated':

@@ -254,6 +254,11 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
   return joinSentences(`${leader} ${how}.`, before, withoutLeader(report, change), causeSentence(report, change));
 }
 
+function headlineWithDoubts(report: LeaderChangeReport, change = report.changes[report.main]): string {
+  const cut = report.hasCutLines === true ? 'This may be wrong, because lines were cut off at the edge of the screen.' : '';
+  return [headline(report, change), clockChangeDoubt(change), cut].filter((text) => text !== '').join(' ');
+}
+
 const MAX_SUMMARIZED_PROBLEMS = 3;
 
 /** Describes the worst problems in the logs, other than elections and leader changes. */
@@ -359,11 +364,7 @@ export const lostLeaderWords = {
   label: 'Why the leader changed',
   inProductTerms,
   headline: (report: LeaderChangeReport, change?: LeaderChange) =>
-    inProductTerms(
-      report,
-      twoClustersOf(report, change) +
-        [headline(report, change), clockChangeDoubt(change ?? report.changes[report.main])].join(' ').trimEnd(),
-    ),
+    inProductTerms(report, twoClustersOf(report, change) + headlineWithDoubts(report, change)),
   summary(report: LeaderChangeReport, change?: LeaderChange) {
     const main = change === undefined ? report.main : report.changes.indexOf(change);
     // The details are from the lines around the main change.

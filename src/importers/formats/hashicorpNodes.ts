@@ -161,7 +161,12 @@ function identifyUnaddressed(
   origins: readonly HashicorpLoggerLines[],
   records: readonly ParsedEventCollector[],
 ): Map<string, WriterIdentity> {
-  const all = records.flatMap(({ path, collector }) => Array.from(collector.logs.values(), (log) => ({ path, log })));
+  const all = records.flatMap(({ path, collector }) =>
+    [...collector.logs.values()]
+      // Among named lines, those without a name or a time are prompts, headers or grep's separators.
+      .filter(({ writer, times }) => writer !== null || collector.logs.size === 1 || !Number.isNaN(times.at(-1)))
+      .map((log) => ({ path, log })),
+  );
   const originsOf = groupBy(origins, ({ path, writer }) => writerKey(path, writer));
   const writers = Array.from(
     groupBy(all, ({ path, log }) => writerKey(path, log.writer)),

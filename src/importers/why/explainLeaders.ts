@@ -53,13 +53,14 @@ export function* explainLeaderChanges(
   if (trace.files.some(({ format }) => format === 'playground') && !trace.events.some(({ reported }) => reported.role !== undefined))
     return [];
   const skew = trace.warnings.reduce((max, { kind, ms }) => (kind === 'clocksDiffer' ? Math.max(max, ms ?? 0) : max), 0);
+  const hasCutLines = trace.warnings.some(({ kind }) => kind === 'cutByPager');
   const built: LeaderChangeReport[] = [];
   const indexes = buildEvidenceIndexes(trace, records, known);
   for (const [cluster, evidence] of indexes.entries()) {
     yield null;
     if (evidence.from > period.to || evidence.until < period.from) continue;
     if (evidence.parts.items.length > 0 || (indexes.length === 1 && Number.isFinite(evidence.from)))
-      built.push(buildReport(evidence, cluster, skew, period));
+      built.push({ ...buildReport(evidence, cluster, skew, period), ...(hasCutLines && { hasCutLines }) });
     yield null;
   }
   const isZoneless = records.some(({ hasZonelessTimes }) => hasZonelessTimes);

@@ -411,6 +411,8 @@ export interface LeaderChangeReport {
   readonly details: readonly LeaderLossStatement[];
   /** True if the members' logs also have the lines of other Raft groups, which `details` may be about. */
   readonly sharesLogs: boolean;
+  /** True if a pager has cut off lines, whose ends may have told another story. */
+  readonly hasCutLines?: boolean;
   /** The largest difference between two members' clocks, as a line reports it or as a message shows by arriving before it was sent. */
   readonly clocksApartMs: number | null;
   /** Durations measured from the logs. Each is null if no line allows the measurement. */

@@ -9,15 +9,10 @@ import {
   timestampCompletenessOf,
 } from '../timestamps.ts';
 import { TimeZoneResolver } from '../timeZones.ts';
+import { detectHardWrapping, type HardWrapping, continuationOf } from './hardWrapping.ts';
 import { findTableHeader, type LogTableColumnLayout, type UnwrappedLine } from './storeRecords.ts';
 import { UniqueLogWriterNames } from './writers.ts';
-import { UNPREFIXED_LOG_LINE_PATTERN, LOG_LINE_PREFIXES, MAX_LINE_PREFIX_LENGTH, stripLogLineWrappers } from './unwrap.ts';
-
-/** Returns whether this text is the start of a log line. If not, it may be the continuation of a hard-wrapped line. */
-function beginsLine(line: string): boolean {
-  const { text, writer, time } = stripLogLineWrappers(line);
-  return writer !== '' || time !== '' || UNPREFIXED_LOG_LINE_PATTERN.test(text) || text.startsWith('{"log"');
-}
+import { LOG_LINE_PREFIXES, MAX_LINE_PREFIX_LENGTH, stripLogLineWrappers } from './unwrap.ts';
 
 const hasKnownPrefix = (line: string): boolean =>
   /^\s*\{/.test(line) || LOG_LINE_PREFIXES.some((prefix) => prefix.test(line.slice(0, MAX_LINE_PREFIX_LENGTH).trim()));
@@ -26,6 +21,7 @@ const hasKnownPrefix = (line: string): boolean =>
 
 /** A table's header must be within this many lines. It may be preceded by a title. */
 const MAX_HEADER_LINES = 6;
+const MAX_QUERY_LINES = 40;
 /** Time zones differ by multiples of 15 minutes. */
 const ZONE_STEP_MS = 900_000;
 
@@ -37,7 +33,9 @@ function asZoneDifference(ms: number): number | null {
 
 /** Returns the table layout of a file that starts with these lines, or null if the file isn't an exported table. */
 export function detectLogTableColumns(head: readonly string[]): LogTableColumnLayout | null {
-  return findTableHeader(head.slice(0, MAX_HEADER_LINES));
+  // CloudWatch prints its query above a Markdown table, and the query's list of fields looks like a header too.
+  const rule = head.slice(0, MAX_QUERY_LINES).findIndex((line) => /^\| ?:?---/.test(line));
+  return findTableHeader([head[rule - 1] ?? '', ...head.slice(0, MAX_HEADER_LINES)]);
 }
 
 /**
@@ -144,9 +142,9 @@ export class LogFileLayout {
     return this.#hardWrapping !== null;
   }
 
-  /** Returns the text with which to rejoin two parts of a hard-wrapped line, or null if they are separate lines. */
-  joiner(above: string, line: string): string | null {
-    return this.#hardWrapping === null ? null : joinerOf(this.#hardWrapping, above, line);
+  /** Returns the text that `line` adds to the hard-wrapped line above it, or null if they are separate lines. */
+  continuation(above: string, line: string): string | null {
+    return this.#hardWrapping === null ? null : continuationOf(this.#hardWrapping, above, line);
   }
 
   /**
@@ -164,52 +162,4 @@ export class LogFileLayout {
 function countSteps(values: readonly number[]): { readonly up: number; readonly down: number } {
   const steps = values.map((value, i) => value - (values[i - 1] ?? value));
   return { up: steps.filter((step) => step > 0).length, down: steps.filter((step) => step < 0).length };
-}
-
-interface HardWrapping {
-  readonly width: number;
-  /** True if lines were wrapped between words, as a mail program does. A terminal wraps in the middle of a word. */
-  readonly isBetweenWords: boolean;
-}
-
-const MIN_MAIL_WIDTH = 60;
-const MAX_TERMINAL_WIDTH = 250;
-const MAX_MAIL_WIDTH = 80;
-/** Matches the typical ends of a complete log line. A line that follows one isn't evidence of hard wrapping. */
-const COMPLETE_LINE_END = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
-
-function detectHardWrapping(head: readonly string[]): HardWrapping | null {
-  // Ignore a long line without spaces, since a mail program doesn't split a long word.
-  const lengths = head.filter((line) => line.length <= MAX_MAIL_WIDTH || line.includes(' ')).map(({ length }) => length);
-  const [longest = 0, next = 0] = lengths.toSorted((a, b) => b - a);
-  // The longest line may be a prompt or a comment that was added later, so try the second longest too.
-  return hardWrappingAt(Math.max(MIN_MAIL_WIDTH, longest), head) ?? (next === MAX_MAIL_WIDTH ? hardWrappingAt(next, head) : null);
-}
-
-function hardWrappingAt(width: number, head: readonly string[]): HardWrapping | null {
-  if (width > MAX_TERMINAL_WIDTH) return null;
-  const [inside = 0, between = 0] = [false, true].map(
-    (isBetweenWords) =>
-      head.filter(
-        (line, i) => !COMPLETE_LINE_END.test(head[i - 1] ?? '') && joinerOf({ width, isBetweenWords }, head[i - 1] ?? '', line) !== null,
-      ).length,
-  );
-  const enough = Math.max(width === MAX_MAIL_WIDTH ? 1 : 3, head.length / 10);
-  if (width >= MAX_MAIL_WIDTH && inside >= enough && inside >= 0.9 * between) return { width, isBetweenWords: false };
-  return between >= enough && width <= MAX_MAIL_WIDTH ? { width, isBetweenWords: true } : null;
-}
-
-function joinerOf({ width, isBetweenWords }: HardWrapping, above: string, line: string): string | null {
-  const word = isBetweenWords ? line.indexOf(' ') + 1 || line.length : 0;
-  // Allow for one space that may have been dropped at the break.
-  if (
-    /^[\s.…`-]*$/.test(line) ||
-    above === '' ||
-    (above.length > width && !isBetweenWords) ||
-    above.length + 1 + word < width ||
-    beginsLine(line)
-  )
-    return null;
-  if (!isBetweenWords) return above.length < width ? ' ' : '';
-  return above.endsWith(' ') || (above.length === MAX_MAIL_WIDTH && !above.includes(' ')) ? '' : ' ';
 }

@@ -27,7 +27,8 @@ const HOST_KEYS = ['_HOSTNAME', 'host.name', 'host_name', 'hostname', 'host', 'i
 const CONTAINER_KEYS = ['container.name', 'container_name', 'container'];
 const WRITER_KEYS = [...POD_KEYS, 'CONTAINER_NAME', 'logStreamName', '@logStream', ...HOST_KEYS, ...CONTAINER_KEYS];
 /** The nested objects in which log stores may keep a record's fields. */
-const NESTED_KEYS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
+const NESTED_KEYS = ['_source', 'fields', 'labels', 'stream', 'resource.labels', 'result'];
+const MAX_LABELS_LENGTH = 2000;
 const HAS_TEXT = new RegExp(`"(?:${TEXT_KEYS.join('|')})" ?: ?["[{]`);
 
 /**
@@ -63,7 +64,7 @@ function unwrapRecord(record: UnvalidatedJsonObject): UnwrappedLine | null {
 
 /** Returns the pod, host or container in Loki labels such as `{job="vault", pod="vault-0"}`, or an empty string if there is none. */
 export function writerFromLokiLabels(labels: string): string {
-  const values = new Map(Array.from(labels.matchAll(/(\w+)="([^"]*)"/g), ([, key, value]) => [key, value]));
+  const values = new Map(Array.from(labels.matchAll(/(\w+)(?:=|": ?)"([^"]*)"/g), ([, key, value]) => [key, value]));
   return WRITER_KEYS.map((key) => values.get(key)).find((value) => value !== undefined) ?? '';
 }
 
@@ -93,6 +94,7 @@ function textIn(value: unknown): string | undefined {
  */
 export interface LogTableColumnLayout {
   readonly separator: string;
+  readonly count: number;
   readonly text: number;
   readonly writer: number;
   readonly time: number;
@@ -101,7 +103,7 @@ export interface LogTableColumnLayout {
 /** Looks for a table's header row in these lines and returns the table's layout. Returns null if there is no header. */
 export function findTableHeader(lines: readonly string[]): LogTableColumnLayout | null {
   // `aws logs filter-log-events --output text` prints no header.
-  if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', text: 4, writer: 3, time: 5 };
+  if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', count: 6, text: 4, writer: 3, time: 5 };
   for (const line of lines) {
     if (line.length > 10_000 || /\d\d:\d\d|\{|":/.test(line)) continue;
     for (const separator of [',', ';', '\t', '|']) {
@@ -109,7 +111,13 @@ export function findTableHeader(lines: readonly string[]): LogTableColumnLayout 
       const column = (keys: readonly string[]): number => keys.map((key) => headers.indexOf(key.toLowerCase())).find((at) => at >= 0) ?? -1;
       const text = column([...TEXT_KEYS, 'msg']);
       if (text >= 0 && headers.length > 1)
-        return { separator, text, writer: column([...WRITER_KEYS, 'node', 'server']), time: column(TIME_KEYS) };
+        return {
+          separator,
+          count: headers.length,
+          text,
+          writer: column([...WRITER_KEYS, 'node', 'server', 'labels']),
+          time: column(TIME_KEYS),
+        };
     }
   }
   return null;
@@ -120,11 +128,25 @@ export function findTableHeader(lines: readonly string[]): LogTableColumnLayout 
  * log line.
  */
 export function unwrapTableRow(line: string, columns: LogTableColumnLayout): UnwrappedLine | null {
-  const cells = splitCells(line, columns.separator);
+  const isEscaped = columns.separator === '|' && line.includes('\\|');
+  const cells = isEscaped ? line.split(/(?<!\\)\|/).map((cell) => cell.replaceAll('\\|', '|')) : splitCells(line, columns.separator);
+  // Surplus cells come from unescaped bars in the message, such as the one after etcd's level.
+  const surplus = columns.separator === '|' ? cells.length - columns.count : 0;
+  if (surplus > 0)
+    cells.splice(
+      columns.text,
+      surplus + 1,
+      line
+        .split('|')
+        .slice(columns.text, columns.text + surplus + 1)
+        .join('|'),
+    );
   // The aws command doesn't quote a message that contains tabs.
   if (cells[0] === 'EVENTS' && cells.length > 6) cells.splice(4, cells.length - 5, cells.slice(4, -1).join('\t'));
   const text = cells[columns.text];
-  return text === undefined ? null : { text, writer: cells[columns.writer]?.trim() ?? '', time: cells[columns.time]?.trim() ?? '' };
+  const name = cells[columns.writer]?.trim() ?? '';
+  const writer = name.startsWith('{') ? writerFromLokiLabels(name.slice(0, MAX_LABELS_LENGTH)) : name;
+  return text === undefined ? null : { text, writer, time: cells[columns.time]?.trim() ?? '' };
 }
 
 /** Splits a row into cells. An unclosed quote ends at the end of the line, because log stores keep the line break inside the cell. */

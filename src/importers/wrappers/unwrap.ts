@@ -6,6 +6,7 @@
 // It gives the writer `cp-0`, the wrapper's time, and the text from `raft2026` on.
 
 import { systemDefinitions } from '../systems/definitions.ts';
+import { toPlainText } from './plainText.ts';
 import { type LogTableColumnLayout, unwrapJsonLine, unwrapTableRow, type UnwrappedLine, writerFromLokiLabels } from './storeRecords.ts';
 
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
@@ -29,6 +30,10 @@ export const UNPREFIXED_LOG_LINE_PATTERN = new RegExp(
   String.raw`^(?:${PROGRAM_LINE_START}|${ETCD_LEVEL}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`,
 );
 const CONTAINS_PROGRAM_LINE = new RegExp(PROGRAM_LINE_START);
+const PROGRAM_LINE_STARTS = new RegExp(`(?:^| )(?:${PROGRAM_LINE_START})`, 'g');
+
+/** Returns how many log lines begin in this text, at its start or after a space. */
+export const countProgramLineStarts = (text: string): number => text.match(PROGRAM_LINE_STARTS)?.length ?? 0;
 
 /**
  * The patterns of the prefixes that tools such as docker compose or syslog put before a log line, in any order and number. They
@@ -54,12 +59,15 @@ export const LOG_LINE_PREFIXES = [
   // grep -n, cat -n, and quoting with >
   String.raw`\d+[:\t]|\d+-(?=${DATED}|\D)|>+`,
   // grep over several files
-  String.raw`(?<writer>[\w./@-]+?)\.(?:log|txt|out|json)(?:[.-]\d+(?=[:.]))?(?:\.gz)?[:-]`,
+  String.raw`(?<writer>[\w./@-]+?)\.(?:log|txt|out|json)(?:\.\d{1,3}(?=-)|-\d{8}(?=-)|[.-]\d+(?=[:.]))?(?:\.gz)?[:-]`,
+  // grep -n over files with other names
+  String.raw`(?<writer>[A-Za-z./][\w./@-]*?)(?::\d+:|-\d+-)(?= *(?:${PROGRAM_LINE_START}|${BY_MONTH}))`,
+  // A chat's code block, which begins in the same line
+  '```',
 ].map((source) => new RegExp(`^(?:${source})`));
 
-/** Matches ANSI colour codes, including rsyslog's escaped form of them. */
-// oxlint-disable-next-line no-control-regex -- colour codes start with ESC
-const COLOR_CODES = /(?:\u001B|#033)\[[\d;]{0,30}[mK]/g;
+/** Matches rsyslog's escaped form of ANSI colour codes. */
+const COLOR_CODES = /#033\[[\d;]{0,30}[mK]/g;
 /**
  * The maximum length of a prefix that tools such as syslog add to a log line. The limit is needed because a prefix's pattern can
  * be slow on a huge line.
@@ -75,9 +83,9 @@ const MAX_LAYERS = 8;
 export function stripLogLineWrappers(line: string, columns: LogTableColumnLayout | null = null): UnwrappedLine {
   const found: UnwrappedLine = (columns === null ? null : unwrapTableRow(line, columns)) ?? { text: line, writer: '', time: '' };
   for (let layer = 0; layer < MAX_LAYERS; layer += 1) {
-    if (found.text.includes('\u001B') || (layer > 0 && found.text.includes('#0')))
-      found.text = found.text.replace(COLOR_CODES, '').replaceAll('#011', '\t');
-    found.text = found.text.trim();
+    if (layer > 0 && found.text.includes('#0')) found.text = found.text.replace(COLOR_CODES, '').replaceAll('#011', '\t');
+    found.text = toPlainText(found.text).trim();
+    if (found.text.endsWith('```')) found.text = found.text.slice(0, -3);
     if (UNPREFIXED_LOG_LINE_PATTERN.test(found.text)) break;
     const inner = removeOuterWrapper(found.text, found.writer !== '');
     if (inner === null) break;
@@ -124,7 +132,7 @@ function guessWriter(prefix: string): string {
   if (/\w\([^)]*$|\) += /.test(prefix)) return '';
   const words = prefix
     .split(/[\s[\]|,"]+/)
-    .map((word) => word.replace(/:$/, ''))
+    .map((word) => word.replace(/[:-]$/, ''))
     .filter((word) => /^(?:[a-z][\w./@-]*|\d+\.\d+\.\d+\.\d+)$/i.test(word));
   return words.length > 3 ? '' : (words.at(-2) ?? words[0] ?? '');
 }
