@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
 import { logMatrixWords } from '../../../i18n/en/logWords.ts';
+import { TERM_ONLY_CELL_WIDTH } from './geometry.ts';
 import { layOutLogsPicture } from './LogsPicture.tsx';
 
 const WIDTH = 760;
@@ -39,4 +40,11 @@ it('cells get narrower before a note pushes entries out', () => {
   ]);
   const { model, before, after } = layOutLogsPicture(frame, 488, logMatrixWords.need);
   expect([model.doomedBlocks.length, before, after]).toEqual([1, 0, 0]);
+});
+
+it('cells show only their term if that keeps the newest entries in the picture', () => {
+  const { sizes, before, after } = pictured(18, 0);
+  expect([sizes.cell, before, after]).toEqual([TERM_ONLY_CELL_WIDTH, 0, 0]);
+  expect(pictured(18, 18).sizes.cell).toBeGreaterThan(TERM_ONLY_CELL_WIDTH);
+  expect(pictured(300, 0).sizes.cell).toBeGreaterThan(TERM_ONLY_CELL_WIDTH);
 });

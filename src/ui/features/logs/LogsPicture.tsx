@@ -9,7 +9,7 @@ import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import type { LogCellAnimationFlag } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
-import { logColumnRangeOf, chooseCellWidth, type MatrixSizes, matrixSizesFor } from './geometry.ts';
+import { logColumnRangeOf, chooseCellWidth, type MatrixSizes, matrixSizesFor, TERM_ONLY_CELL_WIDTH } from './geometry.ts';
 import { LogLegend } from './LogLegend.tsx';
 import {
   visibleLegendItems,
@@ -104,6 +104,20 @@ export function layOutLogsPicture(frame: Frame, width: number, formatCommitBlock
   // If the notes after the last cell stick out, narrower cells are better than fewer.
   const excess = widest.rowHeaderWidth + buildLogMatrixModel(frame, widest, formatCommitBlocker, 'leader').width - width;
   const sizes = excess > 0 ? sizesWithin(widest.rowHeaderWidth + columns * widest.column - excess) : widest;
+  const withCommands = fitColumns(frame, width, sizes, formatCommitBlocker);
+  if (withCommands.after === 0) return withCommands;
+  // The newest entries matter more than the commands.
+  const termsOnly = fitColumns(frame, width, matrixSizesFor(frame.nodes.length, TERM_ONLY_CELL_WIDTH, 'tall'), formatCommitBlocker);
+  return termsOnly.after === 0 ? termsOnly : withCommands;
+}
+
+function fitColumns(
+  frame: Frame,
+  width: number,
+  sizes: MatrixSizes,
+  formatCommitBlocker: (need: CommitBlocker) => string,
+): LogsPictureLayout {
+  const all = logColumnRangeOf(frame.nodes);
   const maxColumns = Math.floor((width - sizes.rowHeaderWidth) / sizes.column);
   const modelOf = (base: LogIndex, last: LogIndex): LogMatrixModel =>
     buildLogMatrixModel(frame, sizes, formatCommitBlocker, 'leader', { base, last, hasSnapshot: all.hasSnapshot && base === all.base });
