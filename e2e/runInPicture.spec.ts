@@ -216,6 +216,9 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.elect();
     const svg = await savePicture(page, 'SVG');
     expect(svg).not.toMatch(/var\(|foreignObject|class=|style=/);
+    // LibreOffice misplaces both.
+    expect.soft(svg.match(/<text[^>]* dy=/g)).toBeNull();
+    expect.soft(svg.match(/<tspan[^>]* dx=[^>]*text-anchor/g)).toBeNull();
     // Parse in a blank page, because the app's Trusted Types policy blocks DOMParser.
     const elsewhere = await page.context().newPage();
     const texts = await elsewhere.evaluate((text) => {

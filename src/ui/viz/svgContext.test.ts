@@ -63,3 +63,9 @@ it('fillText() converts a middle baseline to a y offset, and keeps font and alig
     },
   });
 });
+
+it('text keeps its measured width, whatever font the viewer has', () => {
+  const context = new SvgContext((text) => 7 * text.length);
+  context.fillText('term 1', 0, 0);
+  expect(context.drawn).toMatchObject([{ attributes: { textLength: 42 } }]);
+});

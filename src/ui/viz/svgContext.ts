@@ -156,11 +156,11 @@ export class SvgContext implements DrawingContext, DrawingStyle {
   }
 
   fillText(text: string, x: number, y: number): void {
-    this.#draw('text', { ...this.#textAttributes(x, y), ...this.#fillAttributes() }, text);
+    this.#draw('text', { ...this.#textAttributes(text, x, y), ...this.#fillAttributes() }, text);
   }
 
   strokeText(text: string, x: number, y: number): void {
-    this.#draw('text', { ...this.#textAttributes(x, y), fill: 'none', ...this.#strokeAttributes() }, text);
+    this.#draw('text', { ...this.#textAttributes(text, x, y), fill: 'none', ...this.#strokeAttributes() }, text);
   }
 
   measureText(text: string): { width: number } {
@@ -189,7 +189,7 @@ export class SvgContext implements DrawingContext, DrawingStyle {
     return { stroke: this.strokeStyle, 'stroke-width': this.#scaled(this.lineWidth), 'stroke-linejoin': this.lineJoin, ...dash };
   }
 
-  #textAttributes(x: number, y: number): RecordedSvgElement['attributes'] {
+  #textAttributes(text: string, x: number, y: number): RecordedSvgElement['attributes'] {
     const [, weight = '400', size = '10', family = ''] = FONT_PATTERN.exec(this.font) ?? [];
     const down = this.textBaseline === 'middle' ? MIDDLE_TO_BASELINE_EM * Number(size) : 0;
     return {
@@ -199,6 +199,9 @@ export class SvgContext implements DrawingContext, DrawingStyle {
       'font-size': size,
       'font-weight': weight,
       'text-anchor': anchors[this.textAlign] ?? 'start',
+      // The layout relies on this width, and the viewer may have other fonts.
+      textLength: roundCoordinate(this.measureText(text).width),
+      lengthAdjust: 'spacingAndGlyphs',
     };
   }
 

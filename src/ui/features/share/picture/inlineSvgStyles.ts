@@ -22,6 +22,8 @@ const GEOMETRY_ATTRIBUTES: ReadonlySet<string> = new Set([
   'height',
   'dx',
   'dy',
+  'textLength',
+  'lengthAdjust',
   'transform',
   'clip-path',
   'patternUnits',
@@ -65,6 +67,7 @@ function copyTextElement(element: Element, given: SvgAttributes, family: string,
     ...given,
     ...fontAttributesOf(style, family),
     ...(hasFill ? fillAttributesOf(style) : {}),
+    ...portablePositionOf(element, style),
   });
   for (const child of element.childNodes) {
     if (child instanceof Element) {
@@ -72,6 +75,20 @@ function copyTextElement(element: Element, given: SvgAttributes, family: string,
     } else text.append(replaceInvalidXmlChars(child.textContent ?? ''));
   }
   return text;
+}
+
+/** Returns plain coordinates for text that LibreOffice would misplace: it ignores `dy` beside `y`, and anchors each span of a line on its own. */
+function portablePositionOf(element: Element, style: CSSStyleDeclaration): SvgAttributes {
+  if (!(element instanceof SVGTextElement)) return element.hasAttribute('x') ? {} : { 'text-anchor': null };
+  const dy = element.getAttribute('dy') ?? '';
+  const hasSpans = element.querySelector('tspan:not([x])') !== null && element.getNumberOfChars() > 0;
+  return {
+    ...(dy.endsWith('em') && {
+      dy: null,
+      y: Number(element.getAttribute('y')) + Number.parseFloat(dy) * Number.parseFloat(style.fontSize),
+    }),
+    ...(hasSpans && { x: element.getStartPositionOfChar(0).x, 'text-anchor': null }),
+  };
 }
 
 /** Returns the SVG font attributes for a computed style. Default values, including the font `family`, are null. */
