@@ -2,7 +2,8 @@
 import { expect, test } from './support/test.ts';
 import { visibleControls } from './support/controls.ts';
 import { FrameClock } from './support/frameClock.ts';
-import { Playground } from './support/playground.ts';
+import { Fingers } from './support/fingers.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 test('on a phone the two clusters are stacked, with one metric each', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#comparison=pre-vote');
@@ -98,4 +99,22 @@ test.describe('with motion', { tag: '@full' }, () => {
     await expect(column.getByRole('heading', { name: 'S5 is cut off' })).toBeVisible();
     await expect(column.getByRole('progressbar')).toBeHidden();
   });
+});
+
+test('two fingers zoom the timeline, and leave the playhead where it was', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#comparison=pre-vote');
+  await expect(page.getByRole('region', { name: 'Cluster B, PreVote on' })).toBeVisible();
+  await playground.idle();
+  await playground.key('End');
+  await playground.chooseFromMore('All metrics and the timeline');
+  const slider = page.getByRole('slider', { name: 'Playhead' });
+  const time = async () => Number(await slider.getAttribute('aria-valuenow'));
+  await expect.poll(time).toBe(2250);
+  const fingers = await Fingers.on(page);
+  await fingers.pinch(await centerOf(slider), 5);
+  await playground.idle();
+  await expect.poll(time).toBe(2250);
+  await slider.tap();
+  await expect.poll(time).toBeLessThan(2250);
+  expect(await time()).toBeGreaterThan(1800);
 });

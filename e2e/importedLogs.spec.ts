@@ -7,7 +7,8 @@ import { dropFiles } from './support/dropFiles.ts';
 import { expectWithinBudget } from './support/frame.ts';
 import { expect, test } from './support/test.ts';
 import { accessibilityViolations } from './support/axe.ts';
-import { Playground } from './support/playground.ts';
+import { Fingers } from './support/fingers.ts';
+import { centerOf, Playground } from './support/playground.ts';
 
 test.use({ everything: true });
 
@@ -438,4 +439,27 @@ test('of an outage with hundreds of restarts, the report shows the beginning and
   const evidence = page.getByRole('region', { name: 'The lines behind it' }).getByRole('listitem');
   await expect(evidence.nth(90)).toBeAttached();
   await expect(evidence.nth(110)).not.toBeAttached();
+});
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ hasTouch: true });
+
+  test('two fingers zoom the timeline, and select nothing', async ({ page }) => {
+    await Playground.open(page);
+    await dropFiles(page, await samples('etcd-faults/killed/', ['n1.log', 'n2.log', 'n3.log']));
+    const timeline = page.getByRole('group', { name: 'The nodes over time' });
+    const picture = () =>
+      timeline.locator('canvas').evaluate(async (canvas: HTMLCanvasElement) => {
+        await document.fonts.ready;
+        await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
+        return canvas.toDataURL();
+      });
+    await expect(timeline.getByRole('paragraph')).toHaveCount(3);
+    const whole = await picture();
+    const fingers = await Fingers.on(page);
+    await fingers.pinch(await centerOf(timeline), 3);
+    await expect.poll(async () => (await picture()) === whole).toBe(false);
+    await timeline.press('0');
+    await expect.poll(async () => (await picture()) === whole).toBe(true);
+  });
 });

@@ -37,6 +37,15 @@ export class Fingers {
     await this.liftAll();
   }
 
+  /** Puts two fingers 40 px apart around a point, and spreads them to `factor` times that. */
+  async pinch({ x, y }: Point, factor: number): Promise<void> {
+    await this.press({ x: x - 20, y });
+    await this.press({ x: x + 20, y }, 1);
+    await this.moveBy(-20 * (factor - 1), 0);
+    await this.moveBy(20 * (factor - 1), 0, 1);
+    await this.liftAll();
+  }
+
   async pen(type: 'mousePressed' | 'mouseMoved' | 'mouseReleased', at: Point): Promise<void> {
     await this.session.send('Input.dispatchMouseEvent', { type, ...at, pointerType: 'pen', button: 'left', clickCount: 1 });
   }

@@ -377,7 +377,7 @@ export const importedLogViewWords = {
     label: 'The nodes over time',
     order: 'Some times can’t be compared, so the axis shows only the order.',
     seconds: 'These events have only whole seconds. Inside a shaded second, the axis shows one possible order.',
-    keys: 'Drag to move, turn the wheel or press + and − to zoom, 0 shows all.',
+    keys: 'Drag to move. Pinch, scroll or press + and − to zoom. 0 shows all.',
     cluster: 'Which cluster',
   },
   cluster: (number: number, title: string | null, passed: boolean | null) =>

@@ -12,6 +12,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
+import { usePinch } from '../../state/usePinch.ts';
 import { type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels, useHasOwnSteps } from './useComparison.ts';
 import {
@@ -37,7 +38,7 @@ export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gut
   const hasOwnSteps = useHasOwnSteps(second);
   const slider = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const view = useRef({ windowMs: DEFAULT_VISIBLE_TIME_MS });
+  const view = useRef<TimelineView>({ windowMs: DEFAULT_VISIBLE_TIME_MS });
   const box = useElementSize(slider);
   useEffect(() => {
     if (box === null || canvas.current === null || slider.current === null) return undefined;
@@ -49,9 +50,21 @@ export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gut
     const [row] = rowsOf(page, second, box, gutter, view.current.windowMs);
     goTo(page, pxToAxis(row.box, row.span, px));
   };
+  const timeBeforeTouch = useRef(0);
+  const pinch = usePinch(
+    () => {
+      // A manual run is always shown whole.
+      if (box === null || timelineAxisOf(page.first.store.getState()) !== 'time') return () => undefined;
+      // The first finger has already moved the playhead.
+      page.seekTime(timeBeforeTouch.current);
+      const [from, to] = rowsOf(page, second, box, gutter, view.current.windowMs)[0].span;
+      return (factor) => zoomTo(view.current, (to - from) / factor);
+    },
+    () => (timeBeforeTouch.current = page.clock.now()),
+  );
   const [a, b] = box === null ? [null, null] : timelineRowBounds(box.width, box.height, gutter, hasOwnSteps);
   return (
-    <PlayheadSlider ref={slider} className={styles.timeline} aria-label={playhead} onScrub={scrub}>
+    <PlayheadSlider ref={slider} className={styles.timeline} aria-label={playhead} onScrub={scrub} {...pinch}>
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
       {a !== null && <RowName letter="A" title={sides.a} top={a.top} height={a.bottom - a.top} width={gutter} />}
       {b !== null && <RowName letter="B" title={sides.b} top={b.top} height={b.bottom - b.top} width={gutter} />}
@@ -66,6 +79,16 @@ function RowName({ letter, title, top, height, width }: { letter: string; title:
       <span>{title}</span>
     </p>
   );
+}
+
+interface TimelineView {
+  windowMs: number;
+  redraw?: () => void;
+}
+
+function zoomTo(view: TimelineView, windowMs: number): void {
+  view.windowMs = Math.min(60_000, Math.max(100, windowMs));
+  view.redraw?.();
 }
 
 function goTo(page: PageController, at: number): void {
@@ -111,7 +134,7 @@ interface TimelineCanvasContext {
   readonly box: MeasuredSize;
   readonly gutter: number;
   readonly words: CoreUiWords;
-  readonly view: { windowMs: number };
+  readonly view: TimelineView;
 }
 
 function paint(
@@ -154,10 +177,10 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
     slider.setAttribute('aria-valuetext', words.ui.place(timelineAxisOf(state), cursor));
   };
   const soon = oncePerFrame<null>(animationFrameLoop, 'paint', draw);
+  view.redraw = () => soon(null);
   const onWheel = (event: WheelEvent): void => {
     event.preventDefault();
-    view.windowMs = Math.min(60_000, Math.max(100, view.windowMs * 1.0015 ** event.deltaY));
-    soon(null);
+    zoomTo(view, view.windowMs * 1.0015 ** event.deltaY);
   };
   slider.addEventListener('wheel', onWheel, { passive: false });
   const stops = [

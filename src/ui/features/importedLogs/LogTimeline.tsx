@@ -6,6 +6,7 @@ import { useImportedLogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { dragThreshold, usePointerDrag } from '../../state/pointerDrag.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
+import { usePinch } from '../../state/usePinch.ts';
 import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
@@ -86,7 +87,7 @@ export function LogTimeline() {
     };
   }, [scene, words]);
 
-  const pointerHandlers = usePanAndClick(scene, (next) => setView(clampAxisRange(next, whole)));
+  const pointerHandlers = usePointerGestures(scene, whole, (next) => setView(clampAxisRange(next, whole)));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === '+' || event.key === '=') setView(zoomAxisRange(view, ZOOM_STEP, at, whole));
@@ -130,7 +131,7 @@ export function LogTimeline() {
   );
 }
 
-function usePanAndClick(scene: LogTimelineDrawingInput | null, onPan: (view: AxisRange) => void) {
+function usePointerGestures(scene: LogTimelineDrawingInput | null, whole: AxisRange, onView: (view: AxisRange) => void) {
   const press = useRef<{ readonly pointer: number; readonly x: number; readonly view: AxisRange; moved: boolean } | null>(null);
   const drag = usePointerDrag(
     (event) => {
@@ -139,7 +140,7 @@ function usePanAndClick(scene: LogTimelineDrawingInput | null, onPan: (view: Axi
       if (Math.abs(x - press.current.x) >= dragThreshold(event)) press.current.moved = true;
       if (!press.current.moved) return;
       const by = xToAxis(scene, press.current.x) - xToAxis(scene, x);
-      onPan({ from: press.current.view.from + by, to: press.current.view.to + by });
+      onView({ from: press.current.view.from + by, to: press.current.view.to + by });
     },
     (event) => {
       const { x } = pointerPositionIn(event.currentTarget, event);
@@ -152,5 +153,13 @@ function usePanAndClick(scene: LogTimelineDrawingInput | null, onPan: (view: Axi
     if (event.type === 'pointerup' && !press.current.moved && scene !== null) selectLogEvent(findEventNearPointer(scene, x, y));
     press.current = null;
   };
-  return { ...drag, onPointerUp: end, onPointerCancel: end };
+  const pinch = usePinch((startX) => (factor, x) => {
+    if (scene === null) return;
+    // `scene` is the one in which the pinch began. The moment that was between the fingers stays between them.
+    const at = xToAxis(scene, startX);
+    const view = zoomAxisRange(scene.view, factor, at, whole);
+    const by = at - xToAxis({ ...scene, view }, x);
+    onView({ from: view.from + by, to: view.to + by });
+  });
+  return { ...drag, ...pinch, onPointerUp: end, onPointerCancel: end };
 }
