@@ -5,6 +5,8 @@
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { Fingers } from './support/fingers.ts';
+import { centerOf } from './support/playground.ts';
 import { expect, showEverything, test, type FrameLocator, type Page } from './support/test.ts';
 
 let server: Server;
@@ -33,7 +35,7 @@ async function frameOf(page: Page, title: string): Promise<FrameLocator> {
   const element = page.getByTitle(title, { exact: true });
   await element.scrollIntoViewIfNeeded();
   const frame = element.contentFrame();
-  await expect(frame.getByRole('group', { name: 'Time' })).toBeVisible();
+  await expect(frame.getByRole('group', { name: 'Time', exact: true })).toBeVisible();
   await idle(frame);
   return frame;
 }
@@ -172,4 +174,26 @@ test('the host page seeks by time and by event, and hears of a run that can’t 
   await show('./?embed=1&show=logs#scenario=no-such-story');
   await expect(frame.getByRole('alert')).toContainText('no-such-story');
   await expect.poll(latest).toMatchObject({ type: 'error' });
+});
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ hasTouch: true });
+
+  test('over a timeline, one finger scrolls the host page or pans, and two zoom', async ({ page }) => {
+    await page.goto(course);
+    const title = 'Figure 8 of the Raft paper at (c)';
+    await page.getByTitle(title).evaluate((frame: HTMLIFrameElement) => (frame.src = frame.src.replace('#', '&show=timeline#')));
+    const playhead = page.getByTitle(title).contentFrame().getByRole('region', { name: 'Timeline' }).getByRole('slider');
+    await expect(playhead).toBeVisible();
+    await frameOf(page, title);
+    const fingers = await Fingers.on(page);
+    const middle = await centerOf(page.getByTitle(title));
+    const before = await centerOf(playhead);
+    await fingers.pinch({ x: before.x - 50, y: middle.y }, 2);
+    await expect.poll(async () => (await centerOf(playhead)).x).toBeGreaterThan(before.x + 20);
+    await fingers.drag(middle, -120, 10);
+    await expect.poll(async () => (await centerOf(playhead)).x).toBeLessThan(before.x);
+    await fingers.drag(middle, 10, -120);
+    await expect.poll(async () => (await centerOf(playhead)).y).toBeLessThan(before.y - 50);
+  });
 });

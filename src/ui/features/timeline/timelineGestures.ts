@@ -81,6 +81,7 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
     },
     options,
   );
+  ignoreVerticalSwipes(surface, options);
   attachScrubbing(axis, surface, on, options);
 
   function syncView(view: TimelineZoomTransform): void {
@@ -134,6 +135,23 @@ function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (v
   const { k, x } = on.view();
   on.onView(createTimelineZoomTransform(k, x - by));
   syncView(on.view());
+}
+
+/** Hides a finger's moves from d3 until it goes sideways or pinches. d3 cancels every move, so the page around an embed couldn't scroll. */
+function ignoreVerticalSwipes(surface: HTMLElement, { signal }: { signal: AbortSignal }): void {
+  let start: Touch | undefined;
+  const onStart = ({ targetTouches }: TouchEvent): void => {
+    start = targetTouches.length === 1 ? targetTouches[0] : undefined;
+  };
+  const onMove = (event: TouchEvent): void => {
+    const now = event.targetTouches[0];
+    if (start === undefined || now === undefined) return;
+    const needed = Math.max(dragThreshold({ pointerType: 'touch' }), Math.abs(now.screenY - start.screenY));
+    if (Math.abs(now.screenX - start.screenX) >= needed) start = undefined;
+    else event.stopImmediatePropagation();
+  };
+  surface.addEventListener('touchstart', onStart, { signal, capture: true, passive: true });
+  surface.addEventListener('touchmove', onMove, { signal, capture: true, passive: true });
 }
 
 /** Adds the listeners for scrubbing. Written without d3-drag, which would have to be loaded just for this. */
