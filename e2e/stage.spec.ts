@@ -174,6 +174,18 @@ test.describe('on a touch screen', { tag: '@full' }, () => {
     await expect(page.locator('[data-cut=both]')).toHaveCount(2);
   });
 
+  test('a finger grabs the end of a cut that lies on a node’s label', async ({ page }) => {
+    const playground = await Playground.open(page);
+    const fingers = await Fingers.on(page);
+    await page.getByRole('button', { name: 'Cut links' }).tap();
+    const top = await playground.positionOf('S1');
+    const label = await centerOf(playground.node('S2').locator('text').first());
+    await fingers.drag(label, top.x - 150 - label.x, top.y + 55 - label.y);
+    await expect(page.locator('[data-cut=both]')).toHaveCount(4);
+    await fingers.drag(label, top.x - label.x, top.y + 55 - label.y);
+    await expect(page.locator('[data-cut=both]')).toHaveCount(2);
+  });
+
   test('a finger drags a message off its link', async ({ page }) => {
     const playground = await Playground.open(page);
     const fingers = await Fingers.on(page);

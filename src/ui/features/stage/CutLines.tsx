@@ -38,7 +38,7 @@ export interface CutLinesProps {
 
 const HEALED_LINK_GAP = 30;
 
-/** Draws the network cuts: long lines with draggable ends across groups of links, and short strokes across single links. */
+/** Draws the network cuts: long lines across groups of links, and short strokes across single links. */
 export const CutLines = memo(function CutLines({ picture, groups, links, cut, cutTimes, captionPositions }: CutLinesProps) {
   const words = useWords().stage.cut;
   if (cut.size === 0) return null;
@@ -63,8 +63,6 @@ export const CutLines = memo(function CutLines({ picture, groups, links, cut, cu
             {splitLineAroundLinks(line, open, HEALED_LINK_GAP).map((piece, j, all) => (
               <CutSegment key={j} piece={piece} stopA={j > 0} stopB={j < all.length - 1} />
             ))}
-            <Handle line={line} end="a" index={i} />
-            <Handle line={line} end="b" index={i} />
             {place !== null && <CutCaption at={place} lines={caption} />}
           </g>
         );
@@ -102,6 +100,16 @@ function CutSegment({ piece: { a, b }, stopA, stopB }: { piece: Segment; stopA: 
       {stopB && <line x1={b.x - nx} y1={b.y - ny} x2={b.x + nx} y2={b.y + ny} className={styles.cut} />}
     </>
   );
+}
+
+/** Draws the draggable ends of the cut lines. They belong above the nodes and their labels, which would otherwise take the press. */
+export function CutHandles({ lines }: Pick<NetworkCutDrawing, 'lines'>) {
+  return lines.map((line, i) => (
+    <g key={line.crosses.join()} aria-hidden>
+      <Handle line={line} end="a" index={i} />
+      <Handle line={line} end="b" index={i} />
+    </g>
+  ));
 }
 
 function Handle({ line, end, index }: { line: Segment; end: 'a' | 'b'; index: number }) {

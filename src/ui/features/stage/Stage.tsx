@@ -39,7 +39,7 @@ import { type PlacedNode, type StageGeometry, layoutStage } from '../../viz/ring
 import { messageSpeedOnTrack } from '../../viz/messageTracks.ts';
 import { useStageLabelLayout } from './useStageLabelLayout.ts';
 import { shouldUseMessageCanvas } from './canvasThreshold.ts';
-import { CutLines, MessageDragOverlay, CutLineDragPreview, useCutLines } from './CutLines.tsx';
+import { CutLines, MessageDragOverlay, CutHandles, CutLineDragPreview, useCutLines } from './CutLines.tsx';
 import { NetworkLinks } from './NetworkLinks.tsx';
 import { HatchPatterns } from './HatchPatterns.tsx';
 import { linkMessageTrackOf, buildLinkMessageTracks, placeStationaryMessages } from './linkTracks.ts';
@@ -215,6 +215,7 @@ export function Stage({ widthPx, heightPx, inClip = false }: { widthPx: number; 
         <UserSentRequestsLayer clients={places.clients} />
         {starting !== null && <StartingNodeMark id={starting} geometry={geometry} />}
         <NodesLayer views={views} geometry={geometry} unreachable={cuts.unreachable} selection={selection} />
+        <CutHandles lines={cuts.picture.lines} />
         <MessagesLayer
           frame={frame}
           messages={inSvg}
