@@ -230,3 +230,22 @@ test('the screen is kept on while presenting, also after the tab was hidden', { 
   await hideAndShow();
   expect(await countLocks()).toBe(0);
 });
+
+test.describe('on a touch screen', { tag: '@full' }, () => {
+  test.use({ hasTouch: true });
+
+  test('a finger takes back a hand from any answer', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#lesson=first-election&at=2');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    await playground.key('Shift+P');
+    const slide = page.getByRole('region', { name: 'Slide' });
+    await expect(slide).toContainText('Here is a later election');
+    await playground.idle();
+    await page.getByRole('button', { name: 'Next' }).tap();
+    const answers = slide.getByRole('listitem');
+    for (const i of [0, 1]) await answers.nth(i).getByRole('button').tap();
+    await expect(answers.getByRole('button')).toHaveCount(6);
+    await answers.first().getByRole('button').last().tap();
+    await expect(answers).toHaveText([/^AS10?$/, 'BS21', 'CS3', 'Dno node']);
+  });
+});
