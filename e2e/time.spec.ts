@@ -245,6 +245,15 @@ test.describe('on a touch screen', { tag: '@full' }, () => {
       expect(await target.getAttribute('aria-valuenow')).toBe(value);
     });
 
+  test('a finger that lands 10 px beside a divider drags it', async ({ page }) => {
+    await Playground.open(page);
+    const fingers = await Fingers.on(page);
+    const divider = page.getByRole('separator', { name: 'Width of the stage' });
+    const { x, y } = await centerOf(divider);
+    await fingers.drag({ x: x - 10, y }, -50, 0);
+    await expect.poll(async () => (await centerOf(divider)).x).toBeLessThan(x - 30);
+  });
+
   test('the timeline still follows the playhead after a touch with a hand resting elsewhere', async ({ page }) => {
     const playground = await Playground.open(page);
     await playground.cluster.until((frame) => frame.time > 5000);
