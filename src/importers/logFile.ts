@@ -9,7 +9,7 @@ import type { LogFormatDefinition, LogLineParser, ParsedEventCollector } from '.
 import type { LogLineRegex } from './formats/expression.ts';
 import { raftosFormat } from './formats/raftos.ts';
 import { isRaftosStateMachine } from './formats/raftosFiles.ts';
-import { logFormats, firstLinesOfFile, detectFormat, detectSignificantLineFormat } from './sniff.ts';
+import { FORMAT_DETECTION_BYTES, logFormats, firstLinesOfFile, detectFormat, detectSignificantLineFormat } from './sniff.ts';
 import { parseWrapperTimestamp, timestampCompletenessOf, type Timestamp } from './timestamps.ts';
 import type { LogFormatId } from './references.ts';
 import { type TextDecodeFunction, scanLines, detectEncoding, lastLineNumber, lineText } from './lines.ts';
@@ -169,6 +169,13 @@ export class LogFileReader {
     return this.#source.head ?? firstLinesOfFile(this.#source.bytes, this.#decode, this.#lines.encoding);
   }
 
+  #tail(): readonly string[] {
+    const { bytes } = this.#source;
+    // An even offset keeps the two bytes of a UTF-16 character together.
+    const from = Math.max(0, 2 * Math.ceil((bytes.length - FORMAT_DETECTION_BYTES) / 2));
+    return firstLinesOfFile(bytes.subarray(from), this.#decode, this.#lines.encoding);
+  }
+
   /** Warns of a line that a pager has cut off, and drops its last word, which may be the start of a longer term or id. */
   #withoutCutWord(text: string, line: number): string {
     if (text.length !== this.#pagerWidth || !text.endsWith('>')) return text;
@@ -293,7 +300,7 @@ export class LogFileReader {
     if (format === undefined && isRaftosStateMachine(name)) return raftosFormat;
     const detected = format === undefined ? detectFormat(bytes, this.#decode, this.#lines.encoding) : { format, also: null };
     const chosen = logFormats.find(({ id }) => id === detected?.format);
-    const damage = chosen === undefined || chosen.isServerLog === true ? detectCopyDamage(this.#head()) : undefined;
+    const damage = chosen === undefined || chosen.isServerLog === true ? detectCopyDamage(this.#head(), () => this.#tail()) : undefined;
     if (damage !== undefined) {
       this.#warnings.add(damage, place);
       return undefined;

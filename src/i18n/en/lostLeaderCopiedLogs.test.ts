@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { logImporterWords } from './importerWords.ts';
 import { lostLeaderWords } from './lostLeader.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
 import { decode, importTexts, sampleBytes } from '../../importers/read.testkit.ts';
@@ -43,11 +44,11 @@ const ofEachNode: Record<string, Copy> = {
   'double spacing': (lines) => lines.map((line) => `${line}\n`),
   'a word processor': (lines) => lines.map((line) => line.replaceAll(' ', '\u00A0').replaceAll(/"([^"]*)"/g, '“$1”')),
   HTML: (lines) => lines.map((line) => line.replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')),
-  'a chat’s code block': (lines) => lines.map((line) => `\`\`\`${line}\`\`\``),
   'a pager in PuTTY': (lines) => lines.map((line) => `\u001B[7mlines 1-23\u001B[27m\r\u001B[K${line}\u001B(B\u001B[m`),
 };
 
 const ofAllNodes: Record<string, Copy> = {
+  'a chat’s code blocks': (lines, node) => lines.map((line) => `\`\`\`${node} | ${line}\`\`\``),
   'grep -C over rotated files': (lines, node) => grep(lines, `${node}.log.1`),
   'grep -C over files without an extension': grep,
   'Splunk’s JSON': (lines, host) => lines.toReversed().map((line) => JSON.stringify({ preview: false, result: { _raw: line, host } })),
@@ -66,6 +67,11 @@ function resultOf(...texts: readonly string[]): unknown[] {
   return [events.length, ...why.map((report) => lostLeaderWords.headline(report)).toSorted()];
 }
 
+function firstNote(texts: readonly string[]): string | undefined {
+  const trace = importTexts(...texts);
+  return trace.warnings.map((warning) => logImporterWords.trouble(trace, warning))[0];
+}
+
 describe.each(sampleForTestTier(['incidents/etcd-killed', 'etcd-zap', 'systems/rabbitmq4'], 1))('%s', (folder) => {
   const copied = (copy: Copy): string[] => ['n1', 'n2', 'n3'].map((node) => `${copy(linesOf(`${folder}/${node}`), node).join('\n')}\n`);
   const clean = resultOf(...copied((lines) => lines));
@@ -78,17 +84,19 @@ describe.each(sampleForTestTier(['incidents/etcd-killed', 'etcd-zap', 'systems/r
     expect(resultOf(copied(copy).join(''))).toEqual(clean);
   });
 
-  it.each<[string, Copy]>([
-    ['quotedPrintable', (lines) => lines.map((line) => wrap([line], 75).join('=\n'))],
-    ['sideBySide', (lines) => lines.map((line) => `${line}│${line}`)],
-    ['lineBreaksLost', (lines) => [lines.join(' ')]],
-  ])('names the damage %s, and explains nothing', (kind, copy) => {
+  it.each<[string, string, Copy]>([
+    ['quotedPrintable', 'it’s encoded for email', (lines) => lines.map((line) => wrap([line.replaceAll('=', '=3D')], 75).join('=\n'))],
+    ['sideBySide', 'it has several panes', (lines) => lines.map((line) => `${line}│${line}`)],
+    ['lineBreaksLost', 'its line breaks were lost', (lines) => [lines.join(' ')]],
+  ])('names the damage %s, and explains nothing', (kind, cause, copy) => {
+    expect(firstNote(copied(copy))).toContain(`n1.log is left out: ${cause}`);
     expect(importTexts(...copied(copy))).toMatchObject({ why: [], warnings: [{ kind }, { kind }, { kind }] });
   });
 
   it('doubts its answer if a pager has cut the lines', () => {
     const texts = copied((lines) => lines.map((line) => line.replace(/^(.{129}).{2,}/, '$1>')));
     expect(resultOf(...texts)[1]).toContain('lines were cut off');
+    expect(firstNote(texts)).toMatch(/^n1\.log:\d+ was cut off at the edge of the screen.*--no-pager/);
   });
 });
 

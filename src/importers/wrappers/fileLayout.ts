@@ -35,7 +35,9 @@ function asZoneDifference(ms: number): number | null {
 export function detectLogTableColumns(head: readonly string[]): LogTableColumnLayout | null {
   // CloudWatch prints its query above a Markdown table, and the query's list of fields looks like a header too.
   const rule = head.slice(0, MAX_QUERY_LINES).findIndex((line) => /^\| ?:?---/.test(line));
-  return findTableHeader([head[rule - 1] ?? '', ...head.slice(0, MAX_HEADER_LINES)]);
+  // A ticket may have some other table above the log.
+  const header = head[rule - 1] ?? '';
+  return findTableHeader([header.includes('@message') ? header : '', ...head.slice(0, MAX_HEADER_LINES)]);
 }
 
 /**
@@ -93,7 +95,7 @@ export class LogFileLayout {
 
   unwrap(line: string): UnwrappedLine {
     if (this.#format.id === 'expression') return { text: line, writer: '', time: '' };
-    return this.#withWriter(stripLogLineWrappers(line, this.#columns), line);
+    return this.#withWriter(stripLogLineWrappers(line, this.#columns, this.#format.isServerLog !== true), line);
   }
 
   #withWriter(stripped: UnwrappedLine, line: string): UnwrappedLine {

@@ -3,7 +3,7 @@
 import { stripLogLineWrappers, UNPREFIXED_LOG_LINE_PATTERN } from './unwrap.ts';
 
 /** Returns whether this text is the start of a log line. If not, it may be the continuation of a hard-wrapped line. */
-function beginsLine(line: string): boolean {
+export function beginsLine(line: string): boolean {
   const { text, writer, time } = stripLogLineWrappers(line);
   return writer !== '' || time !== '' || UNPREFIXED_LOG_LINE_PATTERN.test(text) || text.startsWith('{"log"');
 }
@@ -24,7 +24,7 @@ const MAX_MAIL_WIDTH = 80;
 const COMPLETE_LINE_END = /(?:term[ =]\d+|"\}|\]"?)\s?$/;
 
 const MIN_PANE_WIDTH = 40;
-const MAX_SCREEN_WIDTH = 500;
+export const MAX_SCREEN_WIDTH = 500;
 /** So many lines within the log, such as comments, may be wider than it. */
 const MAX_WIDER_LINES = 5;
 const MAX_PARTS_PER_LINE = 20;

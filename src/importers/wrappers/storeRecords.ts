@@ -27,7 +27,7 @@ const HOST_KEYS = ['_HOSTNAME', 'host.name', 'host_name', 'hostname', 'host', 'i
 const CONTAINER_KEYS = ['container.name', 'container_name', 'container'];
 const WRITER_KEYS = [...POD_KEYS, 'CONTAINER_NAME', 'logStreamName', '@logStream', ...HOST_KEYS, ...CONTAINER_KEYS];
 /** The nested objects in which log stores may keep a record's fields. */
-const NESTED_KEYS = ['_source', 'fields', 'labels', 'stream', 'resource.labels', 'result'];
+const NESTED_KEYS = ['_source', 'fields', 'labels', 'stream', 'resource.labels'];
 const MAX_LABELS_LENGTH = 2000;
 const HAS_TEXT = new RegExp(`"(?:${TEXT_KEYS.join('|')})" ?: ?["[{]`);
 
@@ -43,6 +43,9 @@ export function unwrapJsonLine(line: string): UnwrappedLine | null {
 function unwrapRecord(record: UnvalidatedJsonObject): UnwrappedLine | null {
   if ('@module' in record || 'raft_id' in record || 'msg' in record) return null;
   const places = [record, ...NESTED_KEYS.map((nest) => asObject(valueAt(record, nest))).filter((nest) => nest !== undefined)];
+  // Splunk's fields are under `result`, but a program's own record can have that key too.
+  const result = asObject(record['result']);
+  if (result !== undefined && '_raw' in result) places.push(result);
   const first = (keys: readonly string[]): string => {
     for (const key of keys) {
       for (const place of places) {
@@ -97,13 +100,15 @@ export interface LogTableColumnLayout {
   readonly count: number;
   readonly text: number;
   readonly writer: number;
+  readonly labels: number;
   readonly time: number;
 }
 
 /** Looks for a table's header row in these lines and returns the table's layout. Returns null if there is no header. */
 export function findTableHeader(lines: readonly string[]): LogTableColumnLayout | null {
   // `aws logs filter-log-events --output text` prints no header.
-  if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line))) return { separator: '\t', count: 6, text: 4, writer: 3, time: 5 };
+  if (lines.some((line) => /^EVENTS\t\d+\t\d{13}\t/.test(line)))
+    return { separator: '\t', count: 6, text: 4, writer: 3, labels: -1, time: 5 };
   for (const line of lines) {
     if (line.length > 10_000 || /\d\d:\d\d|\{|":/.test(line)) continue;
     for (const separator of [',', ';', '\t', '|']) {
@@ -115,7 +120,8 @@ export function findTableHeader(lines: readonly string[]): LogTableColumnLayout 
           separator,
           count: headers.length,
           text,
-          writer: column([...WRITER_KEYS, 'node', 'server', 'labels']),
+          writer: column([...WRITER_KEYS, 'node', 'server']),
+          labels: column(['labels']),
           time: column(TIME_KEYS),
         };
     }
@@ -144,8 +150,7 @@ export function unwrapTableRow(line: string, columns: LogTableColumnLayout): Unw
   // The aws command doesn't quote a message that contains tabs.
   if (cells[0] === 'EVENTS' && cells.length > 6) cells.splice(4, cells.length - 5, cells.slice(4, -1).join('\t'));
   const text = cells[columns.text];
-  const name = cells[columns.writer]?.trim() ?? '';
-  const writer = name.startsWith('{') ? writerFromLokiLabels(name.slice(0, MAX_LABELS_LENGTH)) : name;
+  const writer = cells[columns.writer]?.trim() ?? writerFromLokiLabels(cells[columns.labels]?.slice(0, MAX_LABELS_LENGTH) ?? '');
   return text === undefined ? null : { text, writer, time: cells[columns.time]?.trim() ?? '' };
 }
 

@@ -13,8 +13,6 @@ const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 const DATED = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]${CLOCK}(?:Z| ?[+-]\d\d:?\d\d)?`;
 const BY_MONTH = String.raw`(?:[A-Za-z\u00C0-\u1FFF]{3,5}|\d\d?[月월])\.? {1,2}\d\d?(?:, \d{4} @)? ${CLOCK}`;
 const LEVEL = '(?:TRACE|DEBUG|INFO|WARN|ERROR|ERR)';
-/** The level and package with which etcd's text lines begin if their timestamps were removed. */
-const ETCD_LEVEL = String.raw`[CEWNIDT] \| [a-z][\w/.-]*: `;
 
 /** Patterns for the start of the programs' own lines. No wrapper looks like these, so they can also be searched for within a line. */
 const PROGRAM_LINE_START = [
@@ -26,6 +24,8 @@ const PROGRAM_LINE_START = [
   String.raw`@raft \{`,
   ...systemDefinitions.map(({ lineStart }) => lineStart.source),
 ].join('|');
+/** The level and package with which etcd's text lines begin if their timestamps were removed. */
+const ETCD_LEVEL = String.raw`[CEWNIDT] \| [a-z][\w/.-]*: (?!${PROGRAM_LINE_START})`;
 export const UNPREFIXED_LOG_LINE_PATTERN = new RegExp(
   String.raw`^(?:${PROGRAM_LINE_START}|${ETCD_LEVEL}|\d{5,9} [A-Z][A-Z\d]{3} |\{:|INFO |\d+\s+:[a-z])`,
 );
@@ -79,12 +79,13 @@ const MAX_LAYERS = 8;
  * Removes all wrappers (what log collectors add, such as a journald prefix) from a log line. Returns its text, together with the
  * time and the name of the line's writer that the wrappers give.
  * @param columns the table layout, if the file is a table that a log store exported
+ * @param keepsValues see `toPlainText`
  */
-export function stripLogLineWrappers(line: string, columns: LogTableColumnLayout | null = null): UnwrappedLine {
+export function stripLogLineWrappers(line: string, columns: LogTableColumnLayout | null = null, keepsValues = false): UnwrappedLine {
   const found: UnwrappedLine = (columns === null ? null : unwrapTableRow(line, columns)) ?? { text: line, writer: '', time: '' };
   for (let layer = 0; layer < MAX_LAYERS; layer += 1) {
     if (layer > 0 && found.text.includes('#0')) found.text = found.text.replace(COLOR_CODES, '').replaceAll('#011', '\t');
-    found.text = toPlainText(found.text).trim();
+    found.text = toPlainText(found.text, keepsValues).trim();
     if (found.text.endsWith('```')) found.text = found.text.slice(0, -3);
     if (UNPREFIXED_LOG_LINE_PATTERN.test(found.text)) break;
     const inner = removeOuterWrapper(found.text, found.writer !== '');

@@ -7,6 +7,8 @@ import { stripLogLineWrappers } from '../../importers/wrappers/unwrap.ts';
 const PREAMBLE =
   /^\s*(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.]+(?:Z| ?[+-]\d\d:?\d\d)?\]?\s+(?:[A-Z] \| |[A-Z]+: |\[[A-Z]+\] +)?(?:[a-z][\w./]*: )?/;
 const OMITTED_KEYS = /^@|^(?:level|ts|caller|logger|msg|local-member-id|cluster-id|stream-\w+-type|round-tripper-name|rtt|stacktrace)$/;
+/** Matches `@raft` lines and Jepsen's operations, whose values must be shown as they were compared. */
+const HAS_VALUES = /@raft|\s:(?:invoke|ok|fail|info)\b|"process":/;
 const MAX_SUMMARY_LENGTH = 260;
 
 /**
@@ -14,7 +16,7 @@ const MAX_SUMMARY_LENGTH = 260;
  * It is for views that show those details separately.
  */
 export function summarizeLogLine(line: string): string {
-  const { text } = stripLogLineWrappers(line);
+  const { text } = stripLogLineWrappers(line, null, HAS_VALUES.test(line));
   const fields = text.startsWith('{') ? parseJsonObject(text) : null;
   const message = fields?.['msg'] ?? fields?.['@message'];
   const rest = Object.entries(fields ?? {}).flatMap(([key, value]) =>
