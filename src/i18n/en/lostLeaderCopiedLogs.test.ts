@@ -107,3 +107,16 @@ it('doesn’t take grep’s separators for the log of another node', () => {
   });
   expect(resultOf(excerpts.join('\n--\n'))).toEqual(resultOf(excerpts.join('\n')));
 });
+
+it('says that interleaved lines without names can change the answer', () => {
+  const logs = ['n1', 'n2', 'n3'].map((node) => linesOf(`etcd-faults/frozen/${node}`));
+  const timeOf = (line: string): string => /\d\d:\d\d:[\d.]+/.exec(line)?.[0] ?? '';
+  const byTime = (lines: readonly string[]): string[] => lines.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)));
+  const note = (lines: readonly string[]): string =>
+    importTexts(lines.join('\n'))
+      .why.map((report) => lostLeaderWords.absent(report))
+      .join('');
+  expect(note(byTime(logs.flat()).toReversed())).toContain('interleaved without host names');
+  expect(note(logs.flat())).not.toContain('interleaved');
+  expect(note(byTime(logs.flatMap((lines, i) => lines.map((line) => `h${i} | ${line}`))))).not.toContain('interleaved');
+});

@@ -3,7 +3,7 @@ import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { formatMemberNames, joinSentences } from './lostLeaderClauses.ts';
 import { pluralize } from './nouns.ts';
 
-/** Says which logs are missing or filtered, and what can't be concluded as a result. Empty if every member's log is complete. */
+/** Says which logs are missing, filtered or interleaved, and what can't be concluded as a result. Empty if none is. */
 export function describeMissingLogs(report: LeaderChangeReport, change = report.changes[report.main]): string {
   const { missing, hasUnnamed, lacksMajority, filtered, unidentified } = report.coverage;
   const logsOf = (all: readonly string[]): string => `The ${pluralize(all.length, 'log', 'logs')} of ${formatMemberNames(all)}`;
@@ -23,6 +23,9 @@ export function describeMissingLogs(report: LeaderChangeReport, change = report.
       ? 'Silence there is no evidence.'
       : `So ${formatMemberNames(unreported)} may have written other lines meanwhile: only the missing report of the lost leader counts.`;
   return joinSentences(
+    report.coverage.isInterleaved === true
+      ? 'Several nodes’ lines are interleaved without host names, so stops, freezes and connection errors may be missed, and this report may be wrong. Export the logs with the host of each line, or as one file per node.'
+      : '',
     missing.length === 0
       ? ''
       : `${logsOf(missing)} ${unidentified === undefined ? pluralize(missing.length, 'is', 'are') : 'may be'} missing.`,

@@ -283,19 +283,19 @@ function addWriterLog(
   // If several members' logs were pasted one after another, each line belongs to the member that the last Raft line named.
   const groups = new Set(all.map(({ cluster }) => cluster)).size;
   const isMixed = groups < all.length;
+  const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
+  const ordered = events.sortedByLine(step);
+  const isWriterUnknown = isMixed && isInterleaved(ordered);
   const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
     if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
     if (cluster.logs.at(-1)?.lines !== lines)
-      cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1 });
+      cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1, isInterleaved: isWriterUnknown });
     if (log.isReplaced === true) cluster.replaced.add(name);
     if (log.filters.length === 0) cluster.unfiltered.add(name);
     if (log.profile !== undefined && (log.profile.product !== 'other' || cluster.profile === UNKNOWN_SYSTEM)) cluster.profile = log.profile;
     if (!isMixed) cluster.linesByMember.set(name, [...(cluster.linesByMember.get(name) ?? []), timestamped]);
   }
-  const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
-  const ordered = events.sortedByLine(step);
-  const isWriterUnknown = isMixed && isInterleaved(ordered);
   let next = 0;
   lines.forEach((line, i) => {
     const from = next;

@@ -43,6 +43,7 @@ export interface TimestampedLines {
 export interface MemberLog extends Omit<TimestampedLines, 'slacks'> {
   readonly by: string;
   readonly isShared: boolean;
+  readonly isInterleaved: boolean;
 }
 
 /**

@@ -63,6 +63,7 @@ export function memberLogCoverageOf(evidence: EvidenceIndex): MemberLogCoverage 
   return {
     missing: members.filter(({ hasLog }) => !hasLog).map(({ name }) => name),
     ...(unidentified.names.length > 0 && { unidentified: unidentified.names }),
+    ...(evidence.parts.logs.some(({ isInterleaved }) => isInterleaved) && { isInterleaved: true }),
     hasUnnamed: estimateClusterSize(evidence) > members.length,
     lacksMajority: logged.length < membersToBlockMajority(evidence),
     // Only lines with timestamps show whether a log was filtered.
