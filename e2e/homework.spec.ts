@@ -325,9 +325,16 @@ test.describe('a student', () => {
     await name.fill('Ann');
     await page.reload();
     await expect(name).toHaveValue('Ann');
+    const storedWhenShown = await page.evaluateHandle(() => {
+      const stored: string[] = [];
+      const record = () => document.querySelector('input[aria-label=Link]') && stored.push(Object.values(sessionStorage).join());
+      new MutationObserver(record).observe(document, { subtree: true, childList: true });
+      return stored;
+    });
     await name.press('Enter');
     const link = page.getByRole('textbox', { name: 'Link' });
     const handedIn = await link.inputValue();
+    expect(await storedWhenShown.evaluate(([first]) => first?.includes('"name":"Ann"'))).toBe(true);
     await page.reload();
     await expect(link).toHaveValue(handedIn);
   });

@@ -1,6 +1,6 @@
 // Holds the state that decides whether a student's answer link is on show.
 
-import { useEffect, useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { parseJsonOrNull } from '../persistentStore.ts';
 import { useUiState } from '../uiStore.ts';
@@ -18,7 +18,8 @@ export function useCopiedLinkState<State>(
   const [storage] = useState(() => createSessionStorageItem(`handedIn.${key}`));
   const [restored] = useState(() => parseJsonOrNull(storage.read()) as State | null);
   const [state, setState] = useState(restored);
-  useEffect(() => void storage.write(JSON.stringify(state)), [storage, state]);
+  // Save before the link is shown, because a reload can come before a passive effect.
+  useLayoutEffect(() => void storage.write(JSON.stringify(state)), [storage, state]);
   const isSharing = useUiState(({ dialog }) => dialog === 'share');
   if (isSharing && state !== null) setState(null);
   return [state, setState, state !== restored];
