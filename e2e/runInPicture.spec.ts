@@ -109,7 +109,7 @@ test('a picture’s sentences keep their width where the viewer has other fonts'
   const measure = async (markup: string, hasText: string) => {
     await viewer.setContent(markup);
     return viewer
-      .locator('text', { hasText })
+      .locator('text[lengthAdjust]', { hasText })
       .first()
       .evaluate((text: SVGTextElement) => text.getBBox().width);
   };

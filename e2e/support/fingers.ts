@@ -24,6 +24,9 @@ export class Fingers {
       this.#down.set(id, { x: from.x + dx * share, y: from.y + dy * share });
       await this.#send('touchMove');
     }
+    // Chromium delivers the last move with the next frame, and the page may draw its effect one frame later.
+    const expression = 'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))';
+    await this.session.send('Runtime.evaluate', { expression, awaitPromise: true });
   }
 
   async liftAll(): Promise<void> {
