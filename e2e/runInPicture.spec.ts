@@ -120,6 +120,25 @@ test('a picture’s sentences keep their width where the viewer has other fonts'
   }
 });
 
+test('an SVG keeps the nodes’ labels in place, without the attributes that LibreOffice misreads', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.leader();
+  const svg = await savePicture(page, 'SVG');
+  expect(svg.match(/<text[^>]* dy=/g)).toBeNull();
+  expect(svg.match(/<tspan[^>]* dx=[^>]*text-anchor/g)).toBeNull();
+
+  await page.keyboard.press('Shift+S');
+  const viewer = await page.context().newPage();
+  await viewer.setContent(svg);
+  const startOf = (text: SVGTextElement) => ({ x: text.getStartPositionOfChar(0).x, y: text.getStartPositionOfChar(0).y });
+  // A node's name with its role, and the number of its term.
+  for (const hasText of [/^S1[a-z]/, /^1$/]) {
+    const original = await page.locator('[data-shows=stage] text', { hasText }).first().evaluate(startOf);
+    const copy = await viewer.locator('g[transform] text', { hasText }).first().evaluate(startOf);
+    expect.soft(Math.hypot(copy.x - original.x, copy.y - original.y), String(hasText)).toBeLessThan(1);
+  }
+});
+
 /** Imitates fingerprinting protection: flips the bits of `mask` in every byte that the page reads from a canvas. */
 function falsifyPixels(mask: number): void {
   const { prototype } = CanvasRenderingContext2D;
@@ -216,9 +235,6 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.elect();
     const svg = await savePicture(page, 'SVG');
     expect(svg).not.toMatch(/var\(|foreignObject|class=|style=/);
-    // LibreOffice misplaces both.
-    expect.soft(svg.match(/<text[^>]* dy=/g)).toBeNull();
-    expect.soft(svg.match(/<tspan[^>]* dx=[^>]*text-anchor/g)).toBeNull();
     // Parse in a blank page, because the app's Trusted Types policy blocks DOMParser.
     const elsewhere = await page.context().newPage();
     const texts = await elsewhere.evaluate((text) => {
