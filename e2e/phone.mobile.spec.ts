@@ -3,6 +3,7 @@ import { experimentHash, createExperimentInput } from '../src/session/experiment
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
 import { FreePlayPage } from './support/freePlayPage.ts';
+import { Fingers } from './support/fingers.ts';
 import { Playground } from './support/playground.ts';
 
 /** Shows a tab of the side panel in place of the stage, or the stage again. */
@@ -65,11 +66,11 @@ test('a long press opens a node’s menu, a tap moves the playhead, and the time
   const playground = await Playground.openDefault(page);
   const leader = await playground.elect();
   const { x, y } = await playground.positionOf(leader);
-  const touch = await page.context().newCDPSession(page);
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+  const fingers = await Fingers.on(page);
+  await fingers.press({ x, y });
   const menu = page.getByRole('menu', { name: `Actions on ${leader}` });
   await expect(menu).toBeVisible();
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await fingers.liftAll();
   await menu.getByRole('menuitem', { name: 'Freeze' }).tap();
   await expect(playground.node(leader)).toHaveAccessibleName(/frozen leader/);
 
