@@ -113,7 +113,7 @@ test('the timeline of logs selects events, zooms and pans, and shows another clu
   await expect(async () => {
     await timeline.press('0');
     await expectTermAt(middle, 11);
-    await page.mouse.wheel(0, -330);
+    await page.mouse.wheel(0, -790);
     await page.evaluate(() => new Promise((resolve) => void requestAnimationFrame(() => requestAnimationFrame(resolve))));
     await page.mouse.click(right, y);
     expect(await selectedLine(page).textContent()).toContain('term=13');

@@ -13,6 +13,7 @@ import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { timelineOf } from '../../state/timelineStore.ts';
 import { type MeasuredSize, useElementSize } from '../../state/useElementSize.ts';
 import { usePinch } from '../../state/usePinch.ts';
+import { useWheel, wheelPanPx, wheelZoomFactor } from '../../state/wheel.ts';
 import { type CanvasPalette, readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { useComparisonLabels, useHasOwnSteps } from './useComparison.ts';
 import {
@@ -50,15 +51,26 @@ export function CompareTimeline({ second, gutter }: { second: ClusterHandle; gut
     const [row] = rowsOf(page, second, box, gutter, view.current.windowMs);
     goTo(page, pxToAxis(row.box, row.span, px));
   };
+  /** Returns a function that zooms relative to the range shown now. Null for a manual run, which is always shown whole. */
+  const startZoom = () => {
+    if (box === null || timelineAxisOf(page.first.store.getState()) !== 'time') return null;
+    const { windowMs } = view.current;
+    const [from, to] = rowsOf(page, second, box, gutter, windowMs)[0].span;
+    // A short run fills only part of the window, and zooming out must not make the window smaller.
+    return (factor: number) => zoomTo(view.current, (factor > 1 ? to - from : windowMs) / factor);
+  };
+  useWheel(slider, (event) => {
+    // The view follows the playhead, so it can't be panned.
+    if (wheelPanPx(event) === null) startZoom()?.(wheelZoomFactor(event));
+  });
   const timeBeforeTouch = useRef(0);
   const pinch = usePinch(
     () => {
-      // A manual run is always shown whole.
-      if (box === null || timelineAxisOf(page.first.store.getState()) !== 'time') return () => undefined;
+      const zoom = startZoom();
+      if (zoom === null) return () => undefined;
       // The first finger has already moved the playhead.
       page.seekTime(timeBeforeTouch.current);
-      const [from, to] = rowsOf(page, second, box, gutter, view.current.windowMs)[0].span;
-      return (factor) => zoomTo(view.current, (to - from) / factor);
+      return zoom;
     },
     () => (timeBeforeTouch.current = page.clock.now()),
   );
@@ -158,10 +170,7 @@ function paint(
   if (!timed) paintPlayhead(ctx, palette, b, b.box.top, b.box.bottom);
 }
 
-/**
- * Redraws the canvas whenever the time, the events or the theme change, and zooms on wheel events. Returns a function that
- * unsubscribes.
- */
+/** Redraws the canvas whenever the time, the events or the theme change. Returns a function that unsubscribes. */
 function attachCanvas(all: TimelineCanvasContext): () => void {
   const { page, second, canvas, slider, box, view, words } = all;
   const ctx = resizeCanvas(canvas, box);
@@ -178,11 +187,6 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
   };
   const soon = oncePerFrame<null>(animationFrameLoop, 'paint', draw);
   view.redraw = () => soon(null);
-  const onWheel = (event: WheelEvent): void => {
-    event.preventDefault();
-    zoomTo(view, view.windowMs * 1.0015 ** event.deltaY);
-  };
-  slider.addEventListener('wheel', onWheel, { passive: false });
   const stops = [
     page.clock.subscribe(
       () => soon(null),
@@ -197,7 +201,6 @@ function attachCanvas(all: TimelineCanvasContext): () => void {
       draw();
     }),
     soon.cancel,
-    () => slider.removeEventListener('wheel', onWheel),
   ];
   draw();
   return () => {

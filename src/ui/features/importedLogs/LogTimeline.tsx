@@ -7,6 +7,7 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { dragThreshold, usePointerDrag } from '../../state/pointerDrag.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { usePinch } from '../../state/usePinch.ts';
+import { useWheel, wheelPanPx, wheelZoomFactor } from '../../state/wheel.ts';
 import { onCanvasInvalidated, resizeCanvas } from '../../state/canvas.ts';
 import { readCanvasPalette } from '../../viz/canvasPalette.ts';
 import { ImportedRoleIcon } from './EventMark.tsx';
@@ -88,6 +89,7 @@ export function LogTimeline() {
   }, [scene, words]);
 
   const pointerHandlers = usePointerGestures(scene, whole, (next) => setView(clampAxisRange(next, whole)));
+  useWheel(area, (event, element) => scene && setView(rangeAfterWheel(scene, whole, event, pointerPositionIn(element, event).x)));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === '+' || event.key === '=') setView(zoomAxisRange(view, ZOOM_STEP, at, whole));
@@ -105,12 +107,6 @@ export function LogTimeline() {
       title={words.lanes.keys}
       tabIndex={0}
       onKeyDown={onKeyDown}
-      onWheel={(event) => {
-        if (scene !== null)
-          setView(
-            zoomAxisRange(view, Math.exp(-event.deltaY / 300), xToAxis(scene, pointerPositionIn(event.currentTarget, event).x), whole),
-          );
-      }}
       {...pointerHandlers}
     >
       <canvas ref={canvas} className={styles.canvas} aria-hidden />
@@ -129,6 +125,13 @@ export function LogTimeline() {
         })}
     </div>
   );
+}
+
+function rangeAfterWheel(scene: LogTimelineDrawingInput, whole: AxisRange, event: WheelEvent, x: number): AxisRange {
+  const pan = wheelPanPx(event);
+  if (pan === null) return zoomAxisRange(scene.view, wheelZoomFactor(event), xToAxis(scene, x), whole);
+  const by = xToAxis(scene, x + pan) - xToAxis(scene, x);
+  return clampAxisRange({ from: scene.view.from + by, to: scene.view.to + by }, whole);
 }
 
 function usePointerGestures(scene: LogTimelineDrawingInput | null, whole: AxisRange, onView: (view: AxisRange) => void) {

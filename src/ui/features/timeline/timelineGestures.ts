@@ -6,6 +6,7 @@ import { pointerPositionIn } from '../../state/highlights.ts';
 import { dragThreshold } from '../../state/pointerDrag.ts';
 import { layoutStore } from '../../state/layoutStore.ts';
 import { stepBack, stepForward } from '../../state/stepping.ts';
+import { wheelPanPx, wheelZoomFactor } from '../../state/wheel.ts';
 import { type TimelineZoomTransform, createTimelineZoomTransform } from './timelineView.ts';
 
 // The elements of the timeline that receive pointer input.
@@ -115,7 +116,10 @@ function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): 
       // A touch screen can be plugged in after the page has loaded.
       .touchable(true)
       // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
-      .filter((event: Event) => !isSideways(event) && !(event instanceof MouseEvent && event.button !== 0))
+      .filter((event: Event) =>
+        event instanceof WheelEvent ? wheelPanPx(event) === null : !(event instanceof MouseEvent && event.button !== 0),
+      )
+      .wheelDelta((event) => Math.log2(wheelZoomFactor(event)))
       .on('start', () => on.onBusy(true))
       .on('end', () => on.onBusy(false))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
@@ -124,14 +128,11 @@ function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): 
   );
 }
 
-function isSideways(event: Event): boolean {
-  return event instanceof WheelEvent && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
-}
-
 function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (view: TimelineZoomTransform) => void): void {
-  if (!isSideways(event)) return;
-  event.preventDefault();
-  const by = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY;
+  const by = wheelPanPx(event);
+  // At a zoom limit, d3 leaves the event to the browser. A pinch would then zoom the whole page.
+  if (by !== null || event.ctrlKey) event.preventDefault();
+  if (by === null) return;
   const { k, x } = on.view();
   on.onView(createTimelineZoomTransform(k, x - by));
   syncView(on.view());
