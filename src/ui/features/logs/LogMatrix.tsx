@@ -429,8 +429,10 @@ function useMatrixScroll(
   }, [following, line, contentWidth, annotationEnd, endsWithNote, width, moveTo]);
 
   const onScroll = () => {
-    const left = scroller.current?.scrollLeft ?? 0;
-    if (Math.abs(left - expected.current) > ROUNDING_PX) setFollowing(false);
+    if (scroller.current === null) return;
+    const { scrollLeft: left, scrollWidth, clientWidth } = scroller.current;
+    // When the panel gets wider, the browser scrolls back to the new end. That isn't the user scrolling away.
+    if (Math.abs(left - Math.min(expected.current, scrollWidth - clientWidth)) > ROUNDING_PX) setFollowing(false);
     expected.current = left;
     const next = visibleLogColumns(axis, sizes, left, width);
     if (next.first !== columns.first || next.last !== columns.last || next.firstVisible !== columns.firstVisible) {
