@@ -22,7 +22,7 @@ export interface PageScaleAndLayout {
   /** Window px per page px. */
   readonly scale: number;
   readonly layout: LayoutBreakpoint;
-  /** True if the page is so short that collapsible parts start out collapsed. */
+  /** True if the page is so short that not all parts fit at once. */
   readonly short: boolean;
 }
 
@@ -212,9 +212,9 @@ export function parseLayoutPreferences(all: unknown): LayoutPreferences {
   };
 }
 
-/** Returns true if enlarged text has made the page short. Media queries can't tell, because they measure the window. */
+/** Returns true if the page is short, but not a phone's. Media queries measure the window, so they miss enlarged text. */
 export function useIsCramped(): boolean {
-  return useLayoutState((state) => state.short && state.scale > 1 && !state.phone);
+  return useLayoutState((state) => state.short && !state.phone);
 }
 
 /** Returns whether a CSS media query matches, and re-renders when that changes. */

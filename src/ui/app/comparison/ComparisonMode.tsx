@@ -67,7 +67,7 @@ function WithDownloadOfB({ second }: { second: ClusterHandle }) {
 function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDownloadB: () => void }) {
   const words = useLazyDialogWords().compare;
   const phone = useLayoutState((state) => state.phone);
-  // Enlarged text can leave too little height for everything. The stages then alternate with the lanes and the full table.
+  // A short page has too little height for everything. The stages then alternate with the lanes and the full table.
   const isCramped = useIsCramped();
   const everything = useShowsEverything();
   // *Show everything* keeps the request form open. It is usually in the side panel, which a comparison doesn't have.
