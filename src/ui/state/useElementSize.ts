@@ -6,7 +6,11 @@ export interface MeasuredSize {
   readonly height: number;
 }
 
-/** Returns the element's client size in px, and re-renders when it changes. Null until the first measurement. */
+/**
+ * Returns the element's client size in px, and re-renders when it changes. Null until the first measurement.
+ * If the contents' height follows from this width, their scrolling ancestor needs `scrollbar-gutter: stable`. Otherwise its scrollbar
+ * can appear and disappear in every frame.
+ */
 export function useElementSize(ref: RefObject<HTMLElement | null>): MeasuredSize | null {
   const [box, setBox] = useState<MeasuredSize | null>(null);
   useLayoutEffect(() => {

@@ -25,11 +25,14 @@ import { type LogCellAnimationFlag, useCellAnimationFlag } from '../../state/mot
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
+import { useElementSize } from '../../state/useElementSize.ts';
 import styles from './KeyValueDataPanel.module.css';
 
 const ROW_PX = 20;
 /** With more keys than this, the table is virtualised: only the visible rows are in the DOM. */
 const MAX_UNVIRTUALIZED_ROWS = 100;
+/** The width that a column needs, with its gap, to repeat each key beside its value. */
+const MIN_COLUMN_PX = 78;
 
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function KeyValueDataPanel() {
@@ -40,14 +43,16 @@ export function KeyValueDataPanel() {
   const mobile = useLayoutBreakpoint() === 'mobile';
   // The element is kept in state, because a ref would still be empty when `VirtualRows` mounts together with it.
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
-  const shared = mobile || table.columns.length > 5;
+  const header = useRef<HTMLElement>(null);
+  const isNarrow = (useElementSize(header)?.width ?? Infinity) < table.columns.length * MIN_COLUMN_PX;
+  const shared = mobile || isNarrow || table.columns.length > 5;
   const restored = useClusterState(restoredSnapshotIndexes, 'shallow');
   // A story with one key is about that value. In free play, a growing list would keep changing the panel's height.
   const wraps = useClusterState(hasStoryToShow) && table.keys.length === 1;
   const summary = summarizeKeyValueAgreement(table);
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
-      <header className={styles.header}>
+      <header ref={header} className={styles.header}>
         <h2 id="dict-title">{words.title}</h2>
         <span>{words.subtitle}</span>
         <span className={styles.summary} data-tone={table.conflicts.size > 0 ? 'bad' : 'quiet'}>
