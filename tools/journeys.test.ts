@@ -27,6 +27,7 @@ const onlyFull: Record<string, readonly string[]> = {
     'controls/panels',
     'controls/recorder',
     'controls/runSettings',
+    'controls/scrolling',
     'controls/share',
     'controls/shortcuts',
     'controls/teaching',
