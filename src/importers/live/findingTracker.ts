@@ -83,7 +83,7 @@ function leaderFindings(report: LeaderChangeReport): KeyedFinding[] {
     return {
       finding: { kind: 'change', report, change },
       key: `${cluster} ${name} ${occurrences.get(name)}`,
-      explanation: [from === null, cause, certain, delay?.cause === 'noMajority'].join(),
+      explanation: [from === null, cause, certain, delay?.cause === 'noMajority', report.coverage.isInterleaved].join(),
     };
   });
   if (firstLeader === null || changes[0]?.from === null) return keyed;

@@ -13,7 +13,14 @@ import type { EvidenceCollector, LogLinesOfWriter } from './evidenceCollector.ts
 import { createLineNumbering } from './lineNumbering.ts';
 import { findUnidentifiedLogs } from './logCoverage.ts';
 import { type KnownMember, MemberNameResolver } from './memberNameResolver.ts';
-import { isInterleaved, splitConcatenatedLog } from './mixedLogs.ts';
+import {
+  alternatingWriters,
+  hasRolesOfSeveralServers,
+  isInterleaved,
+  isTiedToAddress,
+  markSelfReports,
+  splitConcatenatedLog,
+} from './mixedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
 import { interpretVaultSeals } from './vaultSeals.ts';
@@ -70,10 +77,14 @@ const PROCESS_WIDE_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set(['start'
 const ANY_WRITER_KINDS: ReadonlySet<LeaderLossEvidenceKind> = new Set([
   'link',
   'linkUp',
+  'noContact',
+  'content',
   'lateHeartbeat',
   'slowSync',
   'electionTimeout',
   'full',
+  'forcedMembers',
+  'discardedEntries',
 ]);
 
 function newClusterEvidence(addresses: ReadonlyMap<string, string>, known: readonly KnownMember[]): ClusterEvidence {
@@ -119,7 +130,8 @@ export function buildEvidenceIndexes(
     if (isTimed) narrowWholeSeconds(rotated.logs);
     for (const log of rotated.logs) {
       const ownLanes = rotated.lane === undefined ? [...(eventsOf.get(log) ?? none).groupBy(({ lane }) => lane).keys()] : [rotated.lane];
-      const ofLog = ownLanes.flatMap((lane) => authors[lane] ?? []);
+      const ofLanes = ownLanes.flatMap((lane) => authors[lane] ?? []);
+      const ofLog = withAuthorsById(log, ofLanes, clusters);
       const all = ofLog.length > 0 ? ofLog : authorWithoutEvents(log, trace, clusters, hasAnyEvidence);
       addWriterLog(inLineOrder?.(log) ?? log, countedOf.get(log) ?? none, all, authors, trace);
     }
@@ -144,6 +156,7 @@ export function buildEvidenceIndexes(
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
       ...parts,
+      logs: markSelfReports(parts.logs, sorted),
       // Without times, a silence can't be measured.
       ...(!isTimed && { linesByMember: new Map() }),
       isTimed,
@@ -247,6 +260,17 @@ function nameOf({ writer, file }: LogLinesOfWriter, { files }: TraceBeforeLeader
   return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
 }
 
+/** Adds the members that have no Raft line in a merged log, but name themselves in other lines. */
+function withAuthorsById(log: LogLinesOfWriter, authors: EvidenceAuthor[], [cluster, other]: readonly ClusterEvidence[]): EvidenceAuthor[] {
+  if (cluster === undefined || other !== undefined) return authors;
+  const ids = alternatingWriters(log).filter((id) => !authors.some(({ name }) => name === cluster.roster.resolve(id)));
+  return [...authors, ...ids.map((id) => ({ cluster, name: cluster.roster.addWriter(id, id, undefined) }))];
+}
+
+/** Returns whether the reader of a log's file found lines that any of several nodes may have written. */
+const hasUnattributedLines = (log: LogLinesOfWriter, { warnings }: TraceBeforeLeaderAnalysis): boolean =>
+  warnings.some(({ kind, file, line }) => kind === 'writerUnknown' && file === log.file && log.lines.includes(line));
+
 /**
  * Finds the author of a log that has no Raft events. A log at level warn has none, but can still have plenty of evidence.
  * @param hasAnyEvidence false if no log has any, so that only their details can be reported
@@ -282,19 +306,23 @@ function addWriterLog(
   const { file, lines, times, slacks } = log;
   // If several members' logs were pasted one after another, each line belongs to the member that the last Raft line named.
   const groups = new Set(all.map(({ cluster }) => cluster)).size;
-  const isMixed = groups < all.length;
+  const isHashicorp = trace.files[file]?.format === 'hashicorp';
+  // hashicorp/raft's reader also warns of logs that follow one another, which have been split by now.
+  const isUnattributed = !isHashicorp && hasUnattributedLines(log, trace);
+  const isMixed = groups < all.length || isUnattributed;
   const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
   const ordered = events.sortedByLine(step);
-  const isWriterUnknown = isMixed && isInterleaved(ordered);
+  const isWriterUnknown = isUnattributed || (isMixed && isInterleaved(log, ordered, isHashicorp));
+  const seemsMerged = isWriterUnknown || (isHashicorp && !isMixed && log.writer === null && hasRolesOfSeveralServers(ordered));
   const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
     if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
     if (cluster.logs.at(-1)?.lines !== lines)
-      cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1, isInterleaved: isWriterUnknown });
+      cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1, isInterleaved: seemsMerged });
     if (log.isReplaced === true) cluster.replaced.add(name);
     if (log.filters.length === 0) cluster.unfiltered.add(name);
     if (log.profile !== undefined && (log.profile.product !== 'other' || cluster.profile === UNKNOWN_SYSTEM)) cluster.profile = log.profile;
-    if (!isMixed) cluster.linesByMember.set(name, [...(cluster.linesByMember.get(name) ?? []), timestamped]);
+    if (groups === all.length) cluster.linesByMember.set(name, [...(cluster.linesByMember.get(name) ?? []), timestamped]);
   }
   let next = 0;
   lines.forEach((line, i) => {
@@ -305,15 +333,18 @@ function addWriterLog(
     const at = timeOfLine(log, i) ?? ordered.get(from)?.time ?? times[i] ?? NaN;
     const author = ordered.length === 0 ? undefined : authors[ordered.laneOf(Math.max(0, next - 1))];
     if (Number.isNaN(at)) return;
-    if (item !== undefined && author !== undefined && from === next && isMixed && (isWriterUnknown || item.writer !== undefined)) {
-      const name = author.cluster.roster.resolve(item.writer ?? '');
+    const isNamed = from < next && (!isWriterUnknown || !isHashicorp || isTiedToAddress(ordered, from, item));
+    const cluster = (author ?? all[0])?.cluster;
+    if (item !== undefined && cluster !== undefined && !isNamed && isMixed && (isWriterUnknown || item.writer !== undefined)) {
+      const name = cluster.roster.resolve(item.writer ?? '');
       if (name !== undefined || ANY_WRITER_KINDS.has(item.kind))
-        addEvidence({ cluster: author.cluster, name: name ?? UNKNOWN_WRITER }, item, file, line, at, slacks[i] || 0);
+        addEvidence({ cluster, name: name ?? UNKNOWN_WRITER }, item, file, line, at, slacks[i] || 0);
     } else if (item !== undefined) {
       const isOwn = author !== undefined && (from < next || isMixed);
       const owners = isOwn ? [author] : PROCESS_WIDE_KINDS.has(item.kind) ? all : all.slice(0, MAX_GROUPS);
       for (const owner of owners) addEvidence(owner, item, file, line, at, slacks[i] || 0);
     }
+    if (!isNamed) return;
     for (let place = from; place < next; place += 1) {
       const event = ordered.get(place) as ImportedEvent;
       const [own, { voters }] = [authors[event.lane] as EvidenceAuthor, event.reported];

@@ -68,6 +68,9 @@ const ALIASES = [
 ];
 const HAS_ALIAS = /oter |Addr|addr|EventMember/;
 const OWN_ID = /"local-member-id": ?"(\w+)"/;
+/** Matches the few lines of etcd's text logger, other than Raft's, that name their writer. */
+const OWN_ID_IN_TEXT = /etcdserver: (?:forcing restart of member |(?=\w+ (?:starts leadership transfer|failed to transfer)))([0-9a-f]+) /;
+const ownIdInText = (text: string): string | undefined => OWN_ID_IN_TEXT.exec(text)?.[1];
 const VAULT_ID = /LocalID:\\?"([^\s"\\]+)/;
 /** Matches the lines of a startup banner in which Consul, Vault and Nomad identify themselves. */
 const SELF_IN_BANNER = /(?:Node ID: '|Cluster Address: https:\/\/|Advertise Addrs: [^;]*; RPC: )([^\s;"']+)/;
@@ -110,7 +113,7 @@ export class EvidenceCollector {
     if (head.includes('emoved ourself')) this.#markOwnRemoval(log, stamp);
     const at = log.evidence.length;
     if (at === log.lines.length) resizeLog(log, nextCapacity(at));
-    log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence, id));
+    log.evidence.push(evidence === null || evidence.kind === 'naming' ? undefined : this.#normalize(evidence, id ?? ownIdInText(head)));
     if (at < FIRST_LINES && log.profile?.signature === undefined)
       log.profile = this.profiles.find(({ signature }) => signature?.test(text) ?? true);
     // Ignore lines without a timestamp, which are shell prompts, comments or grep's separators.

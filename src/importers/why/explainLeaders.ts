@@ -25,6 +25,7 @@ import { isInitialElection, type LeaderChangeReport } from './leaderReport.ts';
 import { groupChangesByCause, mostSevereLeaderReport } from './severity.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
 import type { KnownMember } from './memberNameResolver.ts';
+import { doubtIfInterleaved } from './mixedLogs.ts';
 import { isSingleServer } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import {
@@ -60,7 +61,7 @@ export function* explainLeaderChanges(
     yield null;
     if (evidence.from > period.to || evidence.until < period.from) continue;
     if (evidence.parts.items.length > 0 || (indexes.length === 1 && Number.isFinite(evidence.from)))
-      built.push({ ...buildReport(evidence, cluster, skew, period), ...(hasCutLines && { hasCutLines }) });
+      built.push({ ...doubtIfInterleaved(buildReport(evidence, cluster, skew, period)), ...(hasCutLines && { hasCutLines }) });
     yield null;
   }
   const isZoneless = records.some(({ hasZonelessTimes }) => hasZonelessTimes);

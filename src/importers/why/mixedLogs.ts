@@ -4,7 +4,10 @@
  */
 import type { EventList } from '../eventList.ts';
 import type { ImportedNodeTimeline } from '../importedTrace.ts';
+import type { LeaderLossEvidence } from './evidence.ts';
 import type { LogLinesOfWriter } from './evidenceCollector.ts';
+import type { LossEvidenceLine, MemberLog } from './evidenceIndex.ts';
+import type { LeaderChangeReport, LeaderLossStatement } from './leaderReport.ts';
 
 /** A step back in time of more than this starts another log. A smaller one may come from timestamps in whole seconds. */
 export const STEP_BACK_MS = 1500;
@@ -63,8 +66,84 @@ function findStartsWithNewId(
   return starts;
 }
 
-/** Returns whether the nodes' lines alternate. The Raft line above another line then says nothing about who wrote that line. */
-export function isInterleaved(events: EventList): boolean {
-  const turns = events.filter(({ lane }, i) => lane !== events.get(i - 1)?.lane);
-  return turns.length > new Set(turns.map(({ lane }) => lane)).size;
+function alternates<T>(writers: readonly T[]): boolean {
+  const turns = writers.filter((writer, i) => writer !== writers[i - 1]);
+  return turns.length > new Set(turns).size;
+}
+
+/** Returns the ids that a log's lines give for their writers, if these alternate. At level warn, nothing else shows several nodes. */
+export function alternatingWriters({ evidence }: LogLinesOfWriter): string[] {
+  const ids = evidence.flatMap((item) => item?.writer ?? []);
+  return alternates(ids) ? [...new Set(ids)] : [];
+}
+
+/**
+ * Returns whether a log of several nodes is merged, rather than pasted node by node. The Raft line above another line then says nothing
+ * about who wrote that line.
+ */
+export function isInterleaved(log: LogLinesOfWriter, events: EventList, onlyRolesAreNamed: boolean): boolean {
+  if (alternates(events.map(({ lane }) => lane)) || alternatingWriters(log).length > 0) return true;
+  // Nodes that each log one burst of Raft lines don't alternate even in a merged log.
+  const isInTimeOrder = log.times.every((time, i) => !(time < (log.times[i - 1] ?? time) - STEP_BACK_MS));
+  const named = new Set(events.flatMap(({ kind, line }) => (onlyRolesAreNamed && kind !== 'role' ? [] : line)));
+  return isInTimeOrder && log.evidence.some((item, i) => item !== undefined && item.writer === undefined && !named.has(log.lines[i] ?? 0));
+}
+
+/** hashicorp/raft logs a new role within this time of the reason for it. */
+const ROLE_DELAY_MS = 50;
+
+/**
+ * Returns whether the writer of an event in a merged log of hashicorp/raft is known. Only a change of role has an address, and it also
+ * accounts for the line that led to it.
+ */
+export function isTiedToAddress(events: EventList, i: number, item: LeaderLossEvidence | undefined): boolean {
+  const [event, next] = [events.get(i), events.get(i + 1)];
+  if (event?.kind === 'role') return true;
+  if (event === undefined || next?.lane !== event.lane || (next.time ?? 0) - (event.time ?? 0) > ROLE_DELAY_MS) return false;
+  const { role } = next.reported;
+  if (event.kind === 'timeout') return role === 'candidate' || role === 'preCandidate';
+  return role === 'follower' && (event.kind === 'start' || item?.kind === 'quorumLost');
+}
+
+/**
+ * Returns whether roles follow each other as those of one hashicorp/raft server can't: a follower never leads without a candidacy, and
+ * a leader never stands without stepping down. A filter has the same effect, but removes every line about the role in between.
+ */
+export function hasRolesOfSeveralServers(events: EventList): boolean {
+  const changes = events.filter(({ kind }) => kind === 'role' || kind === 'start');
+  const roles = changes.map(({ reported: { role } }) => (role === 'preCandidate' ? 'candidate' : role));
+  const skips = (from: (typeof roles)[number], between: typeof from, to: typeof from): boolean =>
+    roles.includes(between) && roles.some((role, i) => role === from && roles[i + 1] === to);
+  // A log store may swap two lines that have the same timestamp.
+  const isOrderKnown = new Set(changes.map(({ time }) => time)).size === changes.length;
+  return isOrderKnown && (skips('follower', 'candidate', 'leader') || skips('leader', 'follower', 'candidate'));
+}
+
+/** Marks each log that was taken for one member's, but in which that member can't reach itself. Others wrote those lines. */
+export function markSelfReports(logs: readonly MemberLog[], items: readonly LossEvidenceLine[]): MemberLog[] {
+  // A server whose configuration is out of date may call its own address, but then it gets an answer.
+  const isSelfReport = ({ kind, by, peer, detail, error }: LossEvidenceLine): boolean =>
+    by === peer && (kind === 'noContact' || (kind === 'link' && detail !== 'anyPeer' && (error === 'refused' || error === 'timeout')));
+  const writers = new Set(items.filter(isSelfReport).map(({ file, by }) => `${file} ${by}`));
+  const isAlone = (log: MemberLog): boolean => logs.every(({ by }) => by === log.by);
+  return logs.map((log) => (writers.has(`${log.file} ${log.by}`) && isAlone(log) ? { ...log, isInterleaved: true } : log));
+}
+
+/** Withdraws every certainty from a report on interleaved lines, since a line without a known writer may tell another story. */
+export function doubtIfInterleaved(report: LeaderChangeReport): LeaderChangeReport {
+  if (report.coverage.isInterleaved !== true) return report;
+  const doubt = <T extends { readonly certain: boolean }>(claim: T): T => ({ ...claim, certain: false });
+  const doubtSpan = (each: LeaderLossStatement): LeaderLossStatement =>
+    each.span === undefined ? each : { ...each, span: doubt(each.span) };
+  return {
+    ...report,
+    memberStates: report.memberStates.map(doubt),
+    remarks: report.remarks.map(doubtSpan),
+    changes: report.changes.map((change) => ({
+      ...doubt(change),
+      went: change.went.map(doubtSpan),
+      missing: change.missing.map(doubt),
+      delay: change.delay && doubt(change.delay),
+    })),
+  };
 }
