@@ -1,5 +1,6 @@
 /** `check-logs --follow`: prints a line for each leader change and each violation, until input or output ends, or Ctrl+C is pressed. */
 import { liveLogWords, sourceLineWords } from '../../i18n/en/liveLogWords.ts';
+import { INTERLEAVED_NOTE } from '../../i18n/en/lostLeaderCoverage.ts';
 import { type LogCheckOutcome, overallLogOutcome } from '../../importers/checks/coverage.ts';
 import { type LiveFinding, LiveFindingTracker } from '../../importers/live/findingTracker.ts';
 import { LiveLogs } from '../../importers/live/liveLogs.ts';
@@ -14,6 +15,29 @@ const PAUSE_FACTOR = 3;
 /** Nothing is printed during a pause, and on a busy machine even a small check can take a second. */
 const MAX_PAUSE_MS = 500;
 
+/** Prints the notes on the input that aren't in `noted` yet, and adds them to it. */
+function printNewNotes({ trace, verdicts }: CheckedLogs, hasEnded: boolean, noted: Set<string>, printError: Terminal['printError']): void {
+  for (const warning of trace.warnings) {
+    const key = `${warning.file} ${warning.kind}`;
+    const isPremature = !hasEnded && (warning.kind === 'empty' || warning.kind === 'nothingTold');
+    if (isPremature || noted.has(key)) continue;
+    noted.add(key);
+    const isWaiting = !hasEnded && warning.kind === 'unknownFormat';
+    printError(
+      `note: ${isWaiting ? liveLogWords.notRecognisedYet(trace.files[warning.file]?.name ?? '') : sourceLineWords.trouble(trace, warning)}`,
+    );
+  }
+  for (const verdict of verdicts) {
+    if (verdict.result !== 'undecided' || verdict.why !== 'linesMayBeLate' || noted.has(verdict.check)) continue;
+    noted.add(verdict.check);
+    printError(`note: ${liveLogWords.undecided(trace, verdict)}`);
+  }
+  if (!noted.has('interleaved') && trace.why.some(({ coverage }) => coverage.isInterleaved === true)) {
+    noted.add('interleaved');
+    printError(`note: ${INTERLEAVED_NOTE}`);
+  }
+}
+
 /** Returns the outcome for all lines, or null if none was recognised. */
 export async function checkLiveLogs(
   names: readonly string[],
@@ -25,21 +49,7 @@ export async function checkLiveLogs(
   const tracker = new LiveFindingTracker();
   const noted = new Set<string>();
   const report = ({ trace, verdicts }: CheckedLogs, findings: readonly LiveFinding[]): void => {
-    for (const warning of trace.warnings) {
-      const key = `${warning.file} ${warning.kind}`;
-      const isPremature = !logs.status.hasEnded && (warning.kind === 'empty' || warning.kind === 'nothingTold');
-      if (isPremature || noted.has(key)) continue;
-      noted.add(key);
-      const isWaiting = !logs.status.hasEnded && warning.kind === 'unknownFormat';
-      printError(
-        `note: ${isWaiting ? liveLogWords.notRecognisedYet(trace.files[warning.file]?.name ?? '') : sourceLineWords.trouble(trace, warning)}`,
-      );
-    }
-    for (const verdict of verdicts) {
-      if (verdict.result !== 'undecided' || verdict.why !== 'linesMayBeLate' || noted.has(verdict.check)) continue;
-      noted.add(verdict.check);
-      printError(`note: ${liveLogWords.undecided(trace, verdict)}`);
-    }
+    printNewNotes({ trace, verdicts }, logs.status.hasEnded, noted, printError);
     for (const finding of findings)
       print(`${isJson ? JSON.stringify(liveFindingJson(trace, finding)) : formatLiveFinding(trace, finding)}\n`);
   };

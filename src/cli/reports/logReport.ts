@@ -177,6 +177,7 @@ function whyJson(trace: ImportedTrace): object {
           missingLogs: main.coverage.missing.map((name) => labelOf(main, name)),
           filteredLogs: main.coverage.filtered.map((name) => labelOf(main, name)),
         }),
+    ...(trace.why.some(({ coverage }) => coverage.isInterleaved === true) && { interleaved: true }),
     changes: trace.why.flatMap((report) => report.changes.map((change) => changeJson(trace, report, change))),
     memberStates: trace.why.flatMap((report) =>
       report.memberStates.map((span) => ({ ...clusterJson(trace, report), ...spanJson(trace, report, span) })),
@@ -198,6 +199,7 @@ export function changeJson(trace: ImportedTrace, report: LeaderChangeReport, cha
     withoutLeaderMs,
     ...(change.mayBeLonger && { mayBeLonger: true }),
     ...(change.maySpanClockChange === true && { maySpanClockChange: true }),
+    ...(report.coverage.isInterleaved === true && { interleaved: true }),
     cause,
     certain,
     alternatives: change.rivals ?? [],

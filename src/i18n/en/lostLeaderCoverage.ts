@@ -3,12 +3,15 @@ import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { formatMemberNames, joinSentences } from './lostLeaderClauses.ts';
 import { pluralize } from './nouns.ts';
 
+export const INTERLEAVED_NOTE =
+  'Several nodes’ lines seem to be interleaved without host names, so stops, freezes and connection errors may be missed, and this report may be wrong. Export the logs with the host of each line, or as one file per node.';
+
 /** Says which logs are missing, filtered or interleaved, and what can't be concluded as a result. Empty if none is. */
 export function describeMissingLogs(report: LeaderChangeReport, change = report.changes[report.main]): string {
-  const { missing, hasUnnamed, lacksMajority, filtered, unidentified } = report.coverage;
+  const { missing, hasUnnamed, lacksMajority, filtered, unidentified, isInterleaved = false } = report.coverage;
   const logsOf = (all: readonly string[]): string => `The ${pluralize(all.length, 'log', 'logs')} of ${formatMemberNames(all)}`;
   const leader = change === undefined ? report.firstLeader?.who[0] : change.from;
-  const isUnnamed = hasUnnamed && !report.isSingleServer;
+  const isUnnamed = hasUnnamed && !report.isSingleServer && !isInterleaved;
   const isMissing = missing.length > 0 || isUnnamed;
   const unreported = [
     ...new Set(
@@ -23,12 +26,10 @@ export function describeMissingLogs(report: LeaderChangeReport, change = report.
       ? 'Silence there is no evidence.'
       : `So ${formatMemberNames(unreported)} may have written other lines meanwhile: only the missing report of the lost leader counts.`;
   return joinSentences(
-    report.coverage.isInterleaved === true
-      ? 'Several nodes’ lines are interleaved without host names, so stops, freezes and connection errors may be missed, and this report may be wrong. Export the logs with the host of each line, or as one file per node.'
-      : '',
+    isInterleaved ? INTERLEAVED_NOTE : '',
     missing.length === 0
       ? ''
-      : `${logsOf(missing)} ${unidentified === undefined ? pluralize(missing.length, 'is', 'are') : 'may be'} missing.`,
+      : `${logsOf(missing)} ${unidentified === undefined && !isInterleaved ? pluralize(missing.length, 'is', 'are') : 'may be'} missing.`,
     unidentified === undefined
       ? ''
       : `No line says which node wrote ${formatMemberNames(unidentified)}, so one node may appear under two names. Include the lines of each node’s start.`,

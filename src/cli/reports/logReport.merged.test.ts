@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { LiveFindingTracker } from '../../importers/live/findingTracker.ts';
+import { decode, importNamedTexts, loadExcerpts, sampleBytes } from '../../importers/read.testkit.ts';
+import { buildLogCheckJson, formatLogCheckFindings } from './logReport.ts';
+
+/** @param name a folder of samples, or `collection:case` */
+function logsOf(name: string): string[] {
+  const [collection, key] = name.split(':');
+  if (key !== undefined) return (loadExcerpts(`${collection}.txt`).get(key) ?? []).map(([, text]) => text);
+  return ['n1', 'n2', 'n3'].map((node) => decode(sampleBytes(`${name}/${node}.log`), 'utf-8'));
+}
+
+function importMerged(name: string, skippedShare = 0) {
+  const timed = logsOf(name).flatMap((text) => {
+    let time = '';
+    return text
+      .trimEnd()
+      .split('\n')
+      .map((line) => {
+        const own = /\d\d:\d\d:\d\d[.\d]*/.exec(line)?.[0] ?? '';
+        if (own > time) time = own;
+        return { line, time };
+      });
+  });
+  const lines = timed.toSorted((a, b) => a.time.localeCompare(b.time)).map(({ line }) => `${line}\n`);
+  return importNamedTexts([['all.log', lines.slice(skippedShare * lines.length).join('')]]);
+}
+
+it.each([
+  ['etcd-faults/all-stopped', 0],
+  ['incidents/etcd-hiccups', 0],
+  ['etcdIncidents:warn', 0],
+  ['vaultAndNomad:nomadStopped', 0],
+  ['vaultAndNomad:vaultLeftSealed', 0.5],
+  ['restarts:followersFrozen', 0],
+  ['systems/mongodb', 0],
+])('is certain of nothing in the merged logs of %s', (name, skippedShare) => {
+  const json = buildLogCheckJson(importMerged(name, skippedShare), []);
+  expect(json).toMatchObject({ why: { interleaved: true, says: expect.stringContaining('This may be wrong') as string } });
+  expect(JSON.stringify(json)).not.toContain('"certain":true');
+});
+
+it.each([
+  ['incidents/etcd-hiccups', 'A node sent no heartbeat'],
+  ['etcdIncidents:warn', 'aed5… couldn’t reach dd2f…'],
+  ['etcdMaintenance:forcedBeside', 'members on 5e9d… was replaced by force'],
+  ['membership:nomadRecovered', 'members on a node was replaced by force'],
+  ['vaultAndNomad:nomadFollowerKilled', 'A node had no reply'],
+  ['systems/mongodb', 'A node started no election'],
+])('names a writer in the merged logs of %s only if a line does', (name, sentence) => {
+  expect(formatLogCheckFindings(importMerged(name), []).join('\n')).toContain(sentence);
+});
+
+it.each(['etcd-faults/follower-cut-off', 'vaultAndNomad:consulCutOff'])('keeps the leader in the merged logs of %s', (name) => {
+  expect(importMerged(name).why).toMatchObject([{ changes: [] }]);
+});
+
+it('updates a followed change once its log turns out to be merged', () => {
+  const trace = importMerged('etcd-faults/frozen');
+  const why = trace.why.map((report) => ({ ...report, coverage: { ...report.coverage, isInterleaved: false } }));
+  const tracker = new LiveFindingTracker();
+  for (const now of [0, 5000]) tracker.confirmed({ trace: { ...trace, why }, verdicts: [] }, now);
+  expect(tracker.flush({ trace, verdicts: [] })).toMatchObject([{ kind: 'update' }]);
+});
