@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { LiveLogs } from '../../importers/live/liveLogs.ts';
 import type { LogImportFunction } from '../../importers/live/snapshot.ts';
-import { decode, loadExcerpts } from '../../importers/read.testkit.ts';
+import { decode, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
 import { importLogs } from '../../importers/read.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { checkLiveLogs } from './checkLiveLogs.ts';
@@ -49,4 +49,21 @@ it.each([
   await checkLiveLogs([], importSlowly, true, terminal as Terminal);
   expect(printedAt[0]).toBeGreaterThan(3000);
   expect(printedAt[0]).toBeLessThanOrEqual(limit);
+});
+
+it.each([
+  [['a1', 'b2', 'a1', 'b2'], 1],
+  [['a1', 'a1', 'a1', 'a1'], 0],
+])('for lines by %j, prints the note on merged logs %i times', async (writers, count) => {
+  const text = writers.map((id, i) => `raft2026/12/29 00:36:4${i} INFO: ${id.repeat(8)} became leader at term ${i + 2}\n`).join('');
+  const notes: string[] = [];
+  const terminal: Partial<Terminal> = {
+    print: () => undefined,
+    isOutputClosed: () => false,
+    printError: (note) => void notes.push(note),
+    now: () => now,
+    onInterrupt: () => () => undefined,
+  };
+  await checkLiveLogs([], () => importTexts(text), true, terminal as Terminal);
+  expect(notes.filter((note) => note.includes('interleaved'))).toHaveLength(count);
 });
