@@ -62,3 +62,49 @@ it('updates a followed change once its log turns out to be merged', () => {
   for (const now of [0, 5000]) tracker.confirmed({ trace: { ...trace, why }, verdicts: [] }, now);
   expect(tracker.flush({ trace, verdicts: [] })).toMatchObject([{ kind: 'update' }]);
 });
+
+function linesOf(collection: string, file: string): string[] {
+  const [, text = ''] = [...loadExcerpts(`${collection}.txt`).values()].flat().find(([name]) => name === file) ?? [];
+  return text.trimEnd().split('\n');
+}
+
+function explainAsOneNode(lines: readonly string[]): string {
+  const trace = importNamedTexts([['node.log', `${lines.join('\n')}\n`]]);
+  expect(trace.why.length).toBeGreaterThan(0);
+  expect(buildLogCheckJson(trace, [])).not.toHaveProperty('why.interleaved');
+  return formatLogCheckFindings(trace, []).join('\n');
+}
+
+function restartedAt(address: string): string[] {
+  const lines = linesOf('restarts', 'stopped/n2.log');
+  const restart = lines.findLastIndex((line) => line.includes('initial configuration'));
+  return lines.map((line, i) => (i > restart ? line.replaceAll('127.0.0.1:21021', address) : line));
+}
+
+it('keeps the stop of a node that restarts at a new address', () => {
+  expect(explainAsOneNode(restartedAt('127.0.0.9:21021'))).toContain('was told to stop');
+});
+
+it('takes a start at another member’s address for a sign of merging', () => {
+  const trace = importNamedTexts([['all.log', restartedAt('127.0.0.1:21031').join('\n')]]);
+  expect(buildLogCheckJson(trace, [])).toHaveProperty('why.interleaved');
+});
+
+it('accepts a skipped role if all roles have one address', () => {
+  const lines = linesOf('witnesses', 'nomadNonVoter/n2.log');
+  const stepDown = lines.findLastIndex((line) => line.includes('entering follower'));
+  expect(explainAsOneNode(lines.toSpliced(stepDown, 1))).not.toContain('may be wrong');
+});
+
+it('accepts a skipped role between rotated files that are out of order', () => {
+  const lines = linesOf('vaultAndNomad', 'nomadFollowersKilled/host2.log');
+  const rotation = lines.findIndex((line) => line.includes('entering candidate'));
+  const older = lines.slice(rotation);
+  const cut = older.findIndex((line) => line.includes('entering follower'));
+  expect(explainAsOneNode([...older.slice(cut), ...older.slice(0, cut)])).not.toContain('may be wrong');
+});
+
+it('accepts the filtered log of an etcd node that rejoined with a new id', () => {
+  const lines = linesOf('etcdMaintenance', 'replaced/n2.log').filter((line) => line.includes('raft'));
+  expect(explainAsOneNode(lines)).toContain('f492… lost the lead');
+});

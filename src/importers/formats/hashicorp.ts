@@ -104,6 +104,9 @@ class HashicorpReader implements LogLineParser {
         }
         continue;
       }
+      const log = record.collector.logs.get(origin.writer || null);
+      // A second logger may be another server's.
+      if (log !== undefined) log.hasRolesOfOneServer = log.hasRolesOfOneServer === undefined && hasAddressesOfOneServer(all);
       for (const [node, lines] of only === null ? byNearestAddress(all, origin.path) : [[only, all] as const]) {
         const preVoteLines = preVoteRounds(lines, this.#all.preVoteTerms);
         const wins = unconfirmedWins(lines);
@@ -286,6 +289,19 @@ function byNearestAddress(lines: readonly HashicorpLogLine[], path: string): Rea
     if (nodes.get(node)?.push(line) === undefined) nodes.set(node, [line]);
   });
   return nodes;
+}
+
+/** Returns whether the lines have an address that changes only at a restart, when the stored configuration still has the old one. */
+function hasAddressesOfOneServer(lines: readonly HashicorpLogLine[]): boolean {
+  let current: string | undefined;
+  for (const [i, { address }] of lines.entries()) {
+    if (address === undefined || address === current) continue;
+    const above = lines[i - 1];
+    const stored = above !== undefined && kindOf(above.message) === 'start' ? serversIn(above).map((server) => server.address) : [];
+    if (current !== undefined && (!stored.includes(current) || stored.includes(address))) return false;
+    current = address;
+  }
+  return current !== undefined;
 }
 
 /** Each product's name for the library's logger, and its default port. */

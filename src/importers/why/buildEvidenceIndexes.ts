@@ -313,7 +313,7 @@ function addWriterLog(
   const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
   const ordered = events.sortedByLine(step);
   const isWriterUnknown = isUnattributed || (isMixed && isInterleaved(log, ordered, isHashicorp));
-  const seemsMerged = isWriterUnknown || (isHashicorp && !isMixed && log.writer === null && hasRolesOfSeveralServers(ordered));
+  const seemsMerged = isWriterUnknown || (isHashicorp && !isMixed && hasRolesOfSeveralServers(log, ordered));
   const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
     if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);

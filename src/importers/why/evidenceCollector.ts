@@ -37,6 +37,8 @@ export interface LogLinesOfWriter {
   hasZone: boolean;
   /** True if the file goes on with the start of a server that has another id. */
   readonly isReplaced?: boolean;
+  /** True if the addresses in hashicorp/raft's lines show that all changes of role are one server's. */
+  hasRolesOfOneServer?: boolean;
 }
 
 type LineFilter = (text: string, evidence: LeaderLossEvidence | null) => boolean;

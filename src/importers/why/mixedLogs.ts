@@ -77,12 +77,25 @@ export function alternatingWriters({ evidence }: LogLinesOfWriter): string[] {
   return alternates(ids) ? [...new Set(ids)] : [];
 }
 
+/** Returns whether each further id first appears in a start at term 0, as when one etcd server loses its data and joins again. */
+function changesIdOnlyWhenWiped(events: EventList): boolean {
+  return events.rows.every((_, i) => {
+    if (i === 0 || events.laneOf(i) === events.laneOf(i - 1)) return true;
+    const [before, first, second] = [events.get(i - 1), events.get(i), events.get(i + 1)];
+    // The members of a new cluster start at term 0 too, but together.
+    const isLater = (first?.time ?? 0) - (before?.time ?? 0) > STEP_BACK_MS;
+    return isLater && first?.kind === 'start' && (first.reported.term ?? second?.reported.term) === 0;
+  });
+}
+
 /**
  * Returns whether a log of several nodes is merged, rather than pasted node by node. The Raft line above another line then says nothing
  * about who wrote that line.
  */
 export function isInterleaved(log: LogLinesOfWriter, events: EventList, onlyRolesAreNamed: boolean): boolean {
+  if (log.hasRolesOfOneServer === true) return false;
   if (alternates(events.map(({ lane }) => lane)) || alternatingWriters(log).length > 0) return true;
+  if (log.profile?.product === 'etcd' && changesIdOnlyWhenWiped(events)) return false;
   // Nodes that each log one burst of Raft lines don't alternate even in a merged log.
   const isInTimeOrder = log.times.every((time, i) => !(time < (log.times[i - 1] ?? time) - STEP_BACK_MS));
   const named = new Set(events.flatMap(({ kind, line }) => (onlyRolesAreNamed && kind !== 'role' ? [] : line)));
@@ -109,8 +122,11 @@ export function isTiedToAddress(events: EventList, i: number, item: LeaderLossEv
  * Returns whether roles follow each other as those of one hashicorp/raft server can't: a follower never leads without a candidacy, and
  * a leader never stands without stepping down. A filter has the same effect, but removes every line about the role in between.
  */
-export function hasRolesOfSeveralServers(events: EventList): boolean {
-  const changes = events.filter(({ kind }) => kind === 'role' || kind === 'start');
+export function hasRolesOfSeveralServers(log: LogLinesOfWriter, events: EventList): boolean {
+  if (log.writer !== null || log.hasRolesOfOneServer === true) return false;
+  const changes = events.flatMap((event) => (event.kind === 'role' || event.kind === 'start' ? event : []));
+  // Rotated files may have been joined in any order.
+  changes.sort((a, b) => (a.time ?? 0) - (b.time ?? 0));
   const roles = changes.map(({ reported: { role } }) => (role === 'preCandidate' ? 'candidate' : role));
   const skips = (from: (typeof roles)[number], between: typeof from, to: typeof from): boolean =>
     roles.includes(between) && roles.some((role, i) => role === from && roles[i + 1] === to);
