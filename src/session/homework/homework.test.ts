@@ -247,6 +247,14 @@ describe('a class’s answers', () => {
     ]);
   });
 
+  it('are exported with quotes around every separator that a spreadsheet may split at', () => {
+    expect(formatCsv([['Doe; Jane', 'a\tb', 'c\r\nd', '李雷']])).toBe('"Doe; Jane","a\tb","c\r\nd",李雷\n');
+  });
+
+  it('are exported without a formula for a spreadsheet that splits at another separator', () => {
+    expect(formatCsv([['a', 'x;=1+1;', 'y\t=2', 'z\n=3', 'b-c']])).toBe(`a,"x;'=1+1;","y\t'=2","z\n'=3",b-c\n`);
+  });
+
   it('are exported as CSV with spreadsheet formulas escaped', () => {
     expect(
       formatCsv([

@@ -87,11 +87,16 @@ function taskLinksInRow(text: string, index: number): FoundSubmissions['tasks'] 
 
 /** Formats `rows` as CSV. Text that a spreadsheet would interpret as a formula is prefixed with an apostrophe. */
 export function formatCsv(rows: readonly (readonly (string | number | null)[])[]): string {
-  return `${dsvFormat(',').formatRows(rows.map((row) => row.map((cell) => (typeof cell === 'number' ? String(cell) : escapeFormula(cell ?? '')))))}\n`;
+  return rows.map((row) => `${row.map((cell) => (typeof cell === 'number' ? cell : formatCsvText(cell ?? ''))).join(',')}\n`).join('');
 }
 
-function escapeFormula(text: string): string {
-  return /^\s*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+/**
+ * Spreadsheets may also split at semicolons and tabs, so those need quotes. One that doesn't split at commas overlooks the quotes,
+ * and then a cell can start in the middle of the text.
+ */
+function formatCsvText(text: string): string {
+  const escaped = text.replace(/^\s*[=+\-@\t\r]/, "'$&").replaceAll(/[;\t\r\n](?=[ "]*[=+\-@])/g, "$&'");
+  return /[",;\t\r\n]/.test(escaped) ? `"${escaped.replaceAll('"', '""')}"` : escaped;
 }
 
 /** Returns the answer links (`a`) or the task links (`t`) in `text`, including those of coding homework. */
