@@ -92,6 +92,12 @@ it('exits with 0 if each student’s best answer passes', async () => {
   expect(code).toBe(0);
 });
 
+it('aligns the table by the width of the names in a terminal', async () => {
+  const file = join(folder, 'wide.csv');
+  writeFileSync(file, `name,link\nAda,${answerUrl(await makeAnswer(await makeTask(), 'Ada'))}\n李小雷,`);
+  expect((await homework([file])).printed).toMatch(/Ada {5}passed.*\n李小雷 {2}missing/);
+});
+
 it('prints a note with several parts in full', async () => {
   const task = await makeTask();
   const file = join(folder, 'long.csv');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import tty from 'node:tty';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { launchCommandFor, shellQuoted } from './invocation.ts';
-import { supportsColor } from './style.ts';
+import { alignColumns, supportsColor } from './style.ts';
 import { createStdioTerminal, writeStdout } from './terminal.ts';
 
 /** The command's file as npx installs it from `source`, in a cache of its own. */
@@ -81,4 +81,13 @@ it.each([
   terminal.progress('logged', 5000);
   terminal.printError('done');
   expect(written).toEqual(expected);
+});
+
+it.each(['李雷', 'ゆき', '민수', '𠮷田', 'Zoe\u0308y', '🙂ab'])('gives %s four columns of a table', (name) => {
+  expect(
+    alignColumns([
+      [name, 'x'],
+      ['a', 'y'],
+    ]),
+  ).toEqual([`${name}  x`, 'a     y']);
 });

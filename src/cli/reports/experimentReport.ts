@@ -10,7 +10,7 @@ import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../
 import { etcdHeartbeatMs } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
 import { describeTimeoutTuningRules } from '../../i18n/en/systemWords.ts';
-import type { AnsiTextStyles } from '../io/style.ts';
+import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 import { formatListJson } from './listReport.ts';
 
 /** Lists the bundled experiments, with the default values of their adjustable settings. */
@@ -83,10 +83,10 @@ export function formatExperimentReport(
   const leavesOut = words.leftOut(plan);
   const { detail } = words.advice(plan, result);
   const rows = words.summaryTable(plan, result);
-  const width = (at: number): number => Math.max(...rows.map((row) => row[at]?.length ?? 0));
+  const width = (at: number): number => columnWidth(rows.map((row) => row[at] ?? ''));
   const advised = result.advice.kind === 'compare' || !('column' in result.advice) ? null : result.advice.column;
   const table = rows.map((row, line) => {
-    const cells = row.map((cell, at) => (at === 0 ? cell.padEnd(width(at)) : cell.padStart(width(at))));
+    const cells = row.map((cell, at) => (at === 0 ? padToWidth(cell, width(at)) : cell.padStart(width(at))));
     return `${line - 1 === advised ? '>' : ' '} ${cells.join('   ')}`.trimEnd();
   });
   const hopeless = result.columns.flatMap((column, place) =>

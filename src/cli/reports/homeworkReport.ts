@@ -6,7 +6,7 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
 import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
-import type { AnsiTextStyles } from '../io/style.ts';
+import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 
 export const MAX_CELL_LENGTH = 80;
 
@@ -22,10 +22,10 @@ export function formatHomeworkGradesTable(batch: GradedClassSubmissions, style: 
       typeof cell === 'number' ? String(cell) : escapeAndTruncate(cell ?? '', (i === row.length - 1 ? 3 : 1) * MAX_CELL_LENGTH),
     ),
   );
-  const widths = (cells[0] ?? []).map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
+  const widths = (cells[0] ?? []).map((_, column) => columnWidth(cells.map((row) => row[column] ?? '')));
   const lines = cells.map((row) =>
     row
-      .map((cell, i) => (NUMBER_COLUMNS.includes(i) ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)))
+      .map((cell, i) => (NUMBER_COLUMNS.includes(i) ? cell.padStart(widths[i] ?? 0) : padToWidth(cell, widths[i] ?? 0)))
       .join('  ')
       .trimEnd(),
   );

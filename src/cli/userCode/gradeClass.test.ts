@@ -80,3 +80,8 @@ it('holds a row back until its student’s last answer is graded, and then print
   ]);
   expect(allPassed).toBe(true);
 });
+
+it('aligns the table by the width of the names in a terminal', async () => {
+  const { log } = await graded('table', ['李小雷', 'right1'], ['Ann', 'right2']);
+  expect(log.join('')).toMatch(/李小雷 {2}passed.*Ann {5}passed/s);
+});

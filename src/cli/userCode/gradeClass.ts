@@ -6,7 +6,7 @@ import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from
 import { type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from '../../session/homework/codeGrade.ts';
 import { gradeCodeAnswer, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { isCountedSubmission, isSameStudent, markDuplicateSubmissions, submissionOutcome } from '../../session/homework/duplicates.ts';
-import type { AnsiTextStyles } from '../io/style.ts';
+import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { colorByVerdict, formatPassedTotal, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
 
@@ -24,13 +24,12 @@ const isGraded = ({ verdict }: CodeAnswerRow): boolean => !INCONCLUSIVE_GRADES.i
 /** Prints a table. Column widths are computed in advance, so that rows can be printed before all verdicts are known. */
 function tablePrinter({ task, rows: all }: ClassCodeAnswers, conditions: GradingSeedAndVersion, style: AnsiTextStyles): RowPrinter {
   const { columns, name, verdict, verdicts, tests, note } = writeRaftCourseWords.homework;
-  const widest = (texts: readonly string[]): number =>
-    texts.reduce((max, text) => Math.max(max, escapeAndTruncate(text, MAX_CELL_LENGTH).length), 0);
+  const widest = (texts: readonly string[]): number => columnWidth(texts.map((text) => escapeAndTruncate(text, MAX_CELL_LENGTH)));
   const [nameWidth, verdictWidth] = [widest([columns.name, ...all.map(name)]), widest(verdicts)];
   const rowWidth = widest([columns.row, ...all.map(({ row }) => `${row}`)]);
   const line = (cells: typeof columns): string =>
     [
-      escapeAndTruncate(cells.name, MAX_CELL_LENGTH).padEnd(nameWidth),
+      padToWidth(escapeAndTruncate(cells.name, MAX_CELL_LENGTH), nameWidth),
       cells.verdict.padEnd(verdictWidth),
       cells.tests.padStart('100 of 100'.length),
       cells.row.padStart(rowWidth),
