@@ -92,7 +92,7 @@ test.describe('a small laptop', { tag: '@full' }, () => {
     await playground.elect();
     await playground.cluster.write('x', 'apple');
     await playground.key('Shift+E');
-    await expect.soft(playground.tab('Fuzz test')).toBeInViewport({ ratio: 0.99 });
+    await expect.soft(page.getByRole('tab', { name: 'Fuzz test' })).toBeInViewport({ ratio: 0.99 });
     await expect.poll(() => hiddenWidth(page.getByRole('table', { name: 'Data' }))).toBe(0);
   });
 
