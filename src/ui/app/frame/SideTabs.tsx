@@ -45,7 +45,7 @@ export function SideTabs<Id extends string>(props: SideTabsProps<Id>) {
               <Tabs.List className={styles.list} aria-label={words.tabs}>
                 {tabs.map(({ id, label }) => (
                   <Tabs.Trigger key={id} value={id} className={styles.tab} data-label={label}>
-                    {label}
+                    <span className="clip">{label}</span>
                   </Tabs.Trigger>
                 ))}
               </Tabs.List>
