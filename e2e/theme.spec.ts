@@ -115,3 +115,15 @@ test('in high-contrast mode, the Theme menu says why it offers no other theme', 
   await page.emulateMedia({ forcedColors: 'none' });
   await expect(dark).toBeEnabled();
 });
+
+test('a new term keeps the styles that a browser extension has added', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  await page.evaluate(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('body { letter-spacing: 2px }');
+    document.adoptedStyleSheets.push(sheet);
+  });
+  await playground.elect();
+  await expect(page.locator('html')).toHaveAttribute('data-terms', /1/);
+  await expect(page.locator('body')).toHaveCSS('letter-spacing', '2px');
+});

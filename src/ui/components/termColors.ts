@@ -70,6 +70,8 @@ export function termColorVars(term: Term, coloredTerms?: readonly Term[]): CSSPr
   } as CSSProperties;
 }
 
+let sheet: CSSStyleSheet | undefined;
+
 /**
  * Installs the style sheet that assigns colours to these terms for the whole page (see facts/termColorSlots.ts). Pass null to
  * leave the assignment to another component.
@@ -79,11 +81,12 @@ export function useTermColors(coloredTerms: readonly Term[] | null): void {
   useLayoutEffect(() => {
     if (terms === undefined) return;
     const declared = termColorDeclarations(terms.split(' ').map(Number));
-    const sheet = new CSSStyleSheet();
+    sheet ??= new CSSStyleSheet();
     // A var() is resolved where it is declared, so the declarations are repeated wherever the palette differs: in themed subtrees
     // and under forced colours.
     sheet.replaceSync(`:root,[data-theme]{${declared}}@media (forced-colors:active){*{${declared}}}`);
-    document.adoptedStyleSheets = [sheet];
+    // Browser extensions add the user’s styles to the same list.
+    if (!document.adoptedStyleSheets.includes(sheet)) document.adoptedStyleSheets.push(sheet);
     // Canvas drawings read this attribute, and redraw when it changes.
     document.documentElement.dataset['terms'] = terms;
   }, [terms]);
