@@ -28,6 +28,15 @@ describe('the ring', () => {
     expect(layoutStage(520, 520, ids(9))).toMatchObject({ disc: 22, rows: 2 });
   });
 
+  it.each([3, 5])('drops label rows before it cuts off one of %i nodes in a low stage', (n) => {
+    for (const width of [375, 465]) {
+      for (let height = 150; height < 200; height += 10) {
+        const { nodes, disc } = layoutStage(width, height, ids(n));
+        expect(Math.max(...nodes.map(({ y }) => y + disc)), `${width} × ${height}`).toBeLessThan(height);
+      }
+    }
+  });
+
   it('grows on a projector and never shrinks the text', () => {
     expect(layoutStage(1040, 1040, ids(5)).scale).toBe(2);
     expect(layoutStage(600, 300, ids(5)).scale).toBe(1);

@@ -140,7 +140,7 @@ function layoutRing(
   const roomy = rows < 3 || alone || ry >= preferredRadius * 0.6;
   return {
     geometry: { ...area, centre, rx, ry, disc: Math.max(11, Math.min(disc, Math.floor(spacing / 2) - 9)), rows, narrow, nodes },
-    clear: clear && apart && roomy,
+    clear: clear && apart && roomy && ring.every(({ y }) => y + disc + 6 <= height),
   };
 }
 
