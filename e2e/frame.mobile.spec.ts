@@ -72,3 +72,51 @@ test('a step of Write Raft with a failed test stays within the budget', { tag: '
   const controls = await controlNames(page);
   expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(BUDGET);
 });
+
+// These are the viewports that Safari leaves of 390×844 and 375×667 screens, beside its toolbars and the notch.
+for (const [width, height] of [
+  [390, 664],
+  [375, 553],
+  [750, 342],
+] as const) {
+  test.describe(`in a ${width}×${height} viewport`, { tag: '@full' }, () => {
+    test.use({ viewport: { width, height } });
+
+    test('the explanation is in view, and the request form leaves the play button free', async ({ page }) => {
+      const playground = await Playground.openDefault(page);
+      await playground.elect();
+      await expect(page.getByText(/^A majority voted/).first()).toBeInViewport({ ratio: 1 });
+      if (height > 600) await expect(page.getByRole('button', { name: /^Why / })).toBeInViewport({ ratio: 0.9 });
+      await page.getByRole('button', { name: 'Write something else' }).tap();
+      await expect(page.getByPlaceholder('key')).toBeInViewport({ ratio: 1 });
+      await page.getByRole('button', { name: 'Write', exact: true }).tap();
+      await expect(page.locator('[data-region=client]').getByRole('alert')).toBeInViewport({ ratio: 1 });
+      await page.getByRole('button', { name: 'Play', exact: true }).tap();
+      await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+    });
+
+    test('a lesson’s task shows its tools, and the actions for a tapped node', async ({ page }) => {
+      const playground = await Playground.openDefault(page, './#lesson=figure-8&at=4');
+      await expect(page.getByRole('toolbar').getByRole('button').first()).toBeInViewport({ ratio: 0.5 });
+      await expect(playground.node('S3').locator('circle').first()).toBeInViewport({ ratio: 0.9 });
+      await playground.node('S2').locator('circle').first().tap({ force: true });
+      await expect(page.getByRole('button', { name: 'Crash S2' })).toBeInViewport({ ratio: 0.9 });
+    });
+  });
+}
+
+test('on its side, a phone tells two clusters apart and fits its dialogs', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 750, height: 342 });
+  await Playground.openDefault(page, './#comparison=backtracking');
+  const title = page.getByRole('heading', { name: 'Fast backtracking off', exact: true });
+  expect.soft(await title.evaluate((h2) => h2.scrollWidth <= h2.clientWidth && h2.scrollHeight <= h2.clientHeight + 1)).toBe(true);
+  const dialog = page.getByRole('dialog');
+  await page.keyboard.press('Shift+S');
+  expect.soft(await dialog.boundingBox()).toMatchObject({ x: 0, width: 750 });
+  await page.keyboard.press('Escape');
+  await expect(dialog).toBeHidden();
+  await page.keyboard.press('Control+k');
+  expect.soft((await dialog.getByRole('listbox').boundingBox())?.width).toBeLessThanOrEqual((await dialog.boundingBox())?.width ?? NaN);
+  // No style sheet has safe-area insets, so the page must not ask to be drawn under the notch.
+  await expect(page.locator('meta[name=viewport]')).not.toHaveAttribute('content', /viewport-fit/);
+});

@@ -29,7 +29,7 @@ interface FrameProps {
   readonly sideWidth?: SidePanelWidth;
   /** The stage's default share of the width, if it isn't the one that goes with `sideWidth`. */
   readonly stageShare?: number;
-  /** The percentage of the height that the text column takes on a phone. */
+  /** The percentage of the height that the text column takes on a phone, if the stage has room. */
   readonly phoneTextShare?: number;
   /** Hides the dividing lines, for the screen before the first click. */
   readonly bare?: boolean;

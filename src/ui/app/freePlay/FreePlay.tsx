@@ -7,7 +7,7 @@ import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { PlayButton } from '../../features/transport/PlayButton.tsx';
 import { resetSidePanelOnNewRun, usePartShown, useShowsEverything, useTimeBarHeight } from '../../state/frameParts.ts';
 import { useWords } from '../../state/language.tsx';
-import { useLayoutState, useMediaQuery } from '../../state/layoutStore.ts';
+import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { useUiState } from '../../state/uiStore.ts';
 import { Frame } from '../frame/Frame.tsx';
@@ -37,7 +37,6 @@ export function FreePlay() {
   const page = usePage();
   const { freePlay: words } = useWords();
   const phone = useLayoutState((state) => state.phone);
-  const isLow = useMediaQuery('(max-height: 640px)');
   const title = useClusterState((state) => state.title);
   const first = useFirstScreen();
   const showsSide = usePartShown('side');
@@ -68,7 +67,7 @@ export function FreePlay() {
       }
       time={<LazyBoundary>{!bare && <TimeBar narrated />}</LazyBoundary>}
       timeHeight={timeHeight}
-      phoneTextShare={isLow ? 34 : 39}
+      phoneTextShare={39}
     />
   );
 }
