@@ -147,3 +147,17 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.idle();
   });
 });
+
+test('text is copied without the Clipboard API, as over plain HTTP', { tag: '@full' }, async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read']);
+  await Playground.open(page);
+  const clipboard = await page.evaluateHandle(() => navigator.clipboard);
+  const read = () => clipboard.evaluate((real) => real.readText());
+  await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard') && Reflect.deleteProperty(window, 'ClipboardItem'));
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Copy as Playwright test' }).click();
+  await expect.poll(read).toContain('test(');
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByRole('button', { name: 'Copied' })).toBeFocused();
+  expect(await read()).toBe(await page.getByRole('textbox', { name: 'Link' }).inputValue());
+});

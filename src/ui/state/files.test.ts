@@ -49,11 +49,13 @@ it('copyToClipboard copies a string, or a promise that resolves after the click'
   expect(has).toBe('text/plain: a scenario');
 });
 
-it('copyToClipboard rejects if permission is denied, there is no clipboard or the promise rejects', async () => {
+it('copyToClipboard rejects if permission is denied, the copy command fails or the promise rejects', async () => {
   await expect(copyToClipboard('a link')).rejects.toThrow('not allowed');
   await expect(click(() => copyToClipboard(Promise.reject(new Error('cancelled'))))).rejects.toThrow('cancelled');
+  vi.unstubAllGlobals();
   vi.stubGlobal('navigator', {});
-  await expect(copyToClipboard('a link')).rejects.toThrow(TypeError);
-  await expect(copyToClipboard(Promise.reject(new Error('cancelled')))).rejects.toThrow(TypeError);
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { execCommand: () => false }));
+  await expect(copyToClipboard('a link')).rejects.toThrow('copy');
+  await expect(copyToClipboard(Promise.reject(new Error('cancelled')))).rejects.toThrow('cancelled');
   expect(has).toBeNull();
 });

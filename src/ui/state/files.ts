@@ -27,13 +27,27 @@ export async function copyToClipboard(
   type: 'text/plain' | 'image/png' = 'text/plain',
 ): Promise<void> {
   // oxlint-disable-next-line no-restricted-properties -- this is where all copying goes through
-  const { clipboard } = navigator;
+  const { clipboard } = navigator as Partial<Navigator>;
+  if (!clipboard) return copyByCommand(await content);
   if (typeof content === 'string') return clipboard.writeText(content);
   const item = content.then((whole) => new Blob([whole], { type }));
   // A browser that refuses at once never awaits `item`, so avoid an unhandled rejection.
   item.catch(() => undefined);
   if (!('ClipboardItem' in globalThis)) return clipboard.writeText(await (await item).text());
   await clipboard.write([new ClipboardItem({ [type]: item })]);
+}
+
+/** Copies text over plain HTTP, where there is no Clipboard API. Browsers allow this for a few seconds after a click or key press. */
+function copyByCommand(content: string | Blob): void {
+  const fill = (event: ClipboardEvent): void => {
+    event.preventDefault();
+    // Copying a picture isn't offered without that API.
+    event.clipboardData?.setData('text/plain', content as string);
+  };
+  document.addEventListener('copy', fill);
+  const copied = document.execCommand('copy');
+  document.removeEventListener('copy', fill);
+  if (!copied) throw new Error('copy refused');
 }
 
 /**
