@@ -206,6 +206,18 @@ it('a second tab that opens the same run saves to a copy', async () => {
   expect(names()).toEqual(['1', '2']);
 });
 
+it('a third tab doesn’t overwrite the second tab’s copy', async () => {
+  await browser.tab().page.newRun(threeNodeSetup);
+  await pass(1000);
+  for (const node of ['S2', 'S3']) {
+    const { keeping, page } = browser.tab();
+    await keeping.openLast(browser.last ?? '');
+    await page.first.command({ type: 'crash', node });
+    await pass(1000);
+  }
+  expect(names()).toEqual(['1', '2', '3']);
+});
+
 it('the run of a first visit isn’t saved until something happens', async () => {
   const { page } = browser.tab();
   await page.newRun(firstVisitSetup);

@@ -190,14 +190,18 @@ export class Autosaver {
     // Until the first lookup has listed the saved runs, a copy can't be ruled out. That run came with the page, so a reload reopens it.
     this.#fallbackRow = generation === 1 ? null : fresh;
     const rows = await this.runs.refresh();
-    const known = rows.find((row) => row.contents === contents);
-    const releaseLock = await this.#dependencies.lockRun((known ?? fresh).id);
+    let row = rows.find((known) => known.contents === contents) ?? fresh;
+    let releaseLock = await this.#dependencies.lockRun(row.id);
+    if (releaseLock === null) {
+      row = { ...fresh, ...nextRunCopyName(rows, row), id: this.#newId() };
+      releaseLock = await this.#dependencies.lockRun(row.id);
+    }
     if (generation !== this.#generation) {
       releaseLock?.();
       return;
     }
     this.#releaseLock = releaseLock ?? this.#releaseLock;
-    this.#row = releaseLock === null ? { ...fresh, ...nextRunCopyName(rows, known ?? fresh), id: this.#newId() } : (known ?? fresh);
+    this.#row = row;
     this.#scheduleSave();
   }
 

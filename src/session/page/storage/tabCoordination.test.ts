@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { tabBroadcast } from './tabCoordination.ts';
+import { lockSavedRun, tabBroadcast } from './tabCoordination.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -12,4 +12,15 @@ it.each(['', '{"id":', 'null', '7'])('ignores the malformed notification %j, and
   const valid = { id: 'a', change: { pinned: true } };
   for (const newValue of [malformed, JSON.stringify(valid)]) handlers[0]?.({ key: 'raft-playground.kept', newValue });
   expect(listener.mock.calls).toEqual([[valid]]);
+});
+
+it('without Web Locks, a run is locked until its holder releases it', async () => {
+  vi.stubGlobal('navigator', {});
+  const release = await lockSavedRun('a');
+  expect(await lockSavedRun('a')).toBeNull();
+  const other = lockSavedRun('b');
+  release?.();
+  const locks = await Promise.all([other, lockSavedRun('a')]);
+  expect(locks).not.toContain(null);
+  for (const unlock of locks) unlock?.();
 });

@@ -4,6 +4,8 @@ import type { SavedRunEdit } from './savedRunRow.ts';
 
 /** How long to wait for a run's lock. After a reload, the previous page may still hold it for a moment. */
 const LOCK_TIMEOUT_MS = 1000;
+/** How long another tab has to say that it holds a run. Nothing is saved meanwhile. */
+const ANSWER_TIMEOUT_MS = 300;
 
 /**
  * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
@@ -11,9 +13,9 @@ const LOCK_TIMEOUT_MS = 1000;
  */
 export type SavedRunLocker = (id: string) => Promise<(() => void) | null>;
 
-/** Locks a saved run with the Web Locks API. In a browser without that API it always succeeds. */
+/** Locks a saved run with the Web Locks API, or over plain HTTP, which lacks it, by asking the other tabs. */
 export const lockSavedRun: SavedRunLocker = (id) => {
-  if (!('locks' in navigator)) return Promise.resolve(() => undefined);
+  if (!('locks' in navigator)) return lockByAsking(`raft-playground.run.${id}`);
   return new Promise((resolve) => {
     const held = navigator.locks.request(
       `raft-playground.run.${id}`,
@@ -23,6 +25,25 @@ export const lockSavedRun: SavedRunLocker = (id) => {
     held.catch(() => resolve(null));
   });
 };
+
+/** Takes the lock unless its holder answers in time. A tab that has crashed can't answer, but neither can a suspended one. */
+function lockByAsking(name: string): ReturnType<SavedRunLocker> {
+  const channel = new BroadcastChannel(name);
+  let isHeld = false;
+  return new Promise((resolve) => {
+    channel.addEventListener('message', ({ data: isHeldThere }) => {
+      if (isHeld === isHeldThere) return;
+      if (isHeld) return channel.postMessage(isHeld);
+      channel.close();
+      resolve(null);
+    });
+    channel.postMessage(isHeld);
+    setTimeout(() => {
+      isHeld = true;
+      resolve(() => channel.close());
+    }, ANSWER_TIMEOUT_MS);
+  });
+}
 
 /** Tells other tabs that a saved run was renamed or pinned. An empty `change` means that the run was added or removed. */
 export interface SavedRunNotification {
