@@ -133,6 +133,8 @@ test('code in a shared link needs consent once, and again when embedded', { tag:
   const course = await listening((_request, response) => response.setHeader('content-type', 'text/html').end(around));
   await page.goto(`http://${course.host}/`);
   const embedded = page.getByTitle('run', { exact: true }).contentFrame();
+  await expect(embedded.getByText('This run comes with code')).toBeVisible();
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   await embedded.getByRole('button', { name: 'Run it', exact: true }).click();
   await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });

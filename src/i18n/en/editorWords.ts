@@ -260,6 +260,8 @@ export const editorWords = {
       detail: 'Nothing of it has run yet. It can’t reach the network, this page or your files.',
     },
     stopped: { title: 'Run this code again?', detail: 'It was running when the page last stopped, and may have used up the memory.' },
+    /** Over plain HTTP, a tab that has crashed can't be told from one that is still open. */
+    stoppedOrOpen: 'Either another tab has just started it, or it was running when the page last stopped and may have used up the memory.',
     differs: (lines: readonly number[]) =>
       lines.length === 0
         ? 'It’s the playground’s own text, unchanged.'

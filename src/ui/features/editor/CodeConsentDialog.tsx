@@ -3,8 +3,10 @@ import { Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { CodeAwaitingConsent } from '../../../session/contract/pageCode.ts';
+import { isEmbedded } from '../../../session/page/storage/deviceStorage.ts';
 import { Button } from '../../components/Button.tsx';
-import { Dialog } from '../../components/Dialog.tsx';
+import { Dialog, type DialogProps } from '../../components/Dialog.tsx';
+import dialogStyles from '../../components/Dialog.module.css';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import type { EditorLineMark } from '../../state/editor/editorStore.ts';
 import { changedLineNumbers } from '../../../base/lineDiff.ts';
@@ -30,16 +32,35 @@ export function CodeDiffView({ text, against, label }: { text: string; against: 
   );
 }
 
+/** Fills an embed. A modal dialog would take the focus from the host page, trap the Tab key and block scrolling. */
+function EmbeddedPrompt({ title, detail, children, footer }: DialogProps) {
+  return (
+    <section className={dialogStyles.surface} data-over="page" aria-label={title}>
+      <header className={dialogStyles.head}>
+        <div>
+          <h2 className={dialogStyles.title}>{title}</h2>
+          <p className={dialogStyles.detail}>{detail}</p>
+        </div>
+      </header>
+      <div className={dialogStyles.body}>{children}</div>
+      <footer className={dialogStyles.foot}>{footer}</footer>
+    </section>
+  );
+}
+
+const Prompt = isEmbedded ? EmbeddedPrompt : Dialog;
+
 /** Shows code that awaits the user's consent, compared with the complete example Raft, and lets the user run or discard it. */
 export function CodeConsentDialog({ held }: { held: CodeAwaitingConsent }) {
   const { held: words } = useEditorWords();
   const [at, setAt] = useState('0');
   const { text = '' } = held.codes[Number(at)] ?? held.codes[0] ?? {};
   const changed = useMemo(() => changedLineNumbers(WHOLE_RAFT, text), [text]);
+  const detail = held.why === 'stopped' && !('locks' in navigator) ? words.stoppedOrOpen : words[held.why].detail;
   return (
-    <Dialog
+    <Prompt
       title={words[held.why].title}
-      detail={`${words[held.why].detail} ${changed.length > MAX_HIGHLIGHTED_LINES || held.codes[0]?.rule !== undefined ? '' : words.differs(changed)}`}
+      detail={`${detail} ${changed.length > MAX_HIGHLIGHTED_LINES || held.codes[0]?.rule !== undefined ? '' : words.differs(changed)}`}
       width={780}
       onClose={() => held.drop()}
       footer={
@@ -62,6 +83,6 @@ export function CodeConsentDialog({ held }: { held: CodeAwaitingConsent }) {
         />
       )}
       <CodeDiffView text={text} against={held.codes[0]?.rule === undefined ? WHOLE_RAFT : text} label={words.label} />
-    </Dialog>
+    </Prompt>
   );
 }
