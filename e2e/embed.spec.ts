@@ -44,6 +44,16 @@ async function idle(frame: FrameLocator): Promise<void> {
   await expect(frame.locator('html')).toHaveAttribute('data-idle', 'true');
 }
 
+/** Opens the host page with these panels in its first frame. */
+async function openWithPanels(page: Page, panels: string): Promise<FrameLocator> {
+  await page.goto(course);
+  const title = 'Figure 8 of the Raft paper at (c)';
+  const element = page.getByTitle(title);
+  await element.evaluate((frame: HTMLIFrameElement, show) => (frame.src = frame.src.replace('#', `&show=${show}#`)), panels);
+  await expect(element.contentFrame().getByRole('main')).toHaveAttribute('data-shows', panels.replaceAll(',', ' '));
+  return frameOf(page, title);
+}
+
 function headline(frame: FrameLocator) {
   return frame.getByRole('heading', { level: 2 }).first();
 }
@@ -176,8 +186,67 @@ test('the host page seeks by time and by event, and hears of a run that can’t 
   await expect.poll(latest).toMatchObject({ type: 'error' });
 });
 
+test('over a timeline, the wheel scrolls the host page, and zooms with Ctrl', { tag: '@full' }, async ({ page }) => {
+  const playhead = (await openWithPanels(page, 'timeline')).getByRole('slider');
+  const before = await centerOf(playhead);
+  await page.mouse.move(before.x - 100, before.y - 100);
+  await page.keyboard.down('Control');
+  await page.mouse.wheel(0, -100);
+  await page.keyboard.up('Control');
+  await expect.poll(async () => (await centerOf(playhead)).x).toBeGreaterThan(before.x + 20);
+  await page.mouse.wheel(0, 100);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(100);
+});
+
+test('the host page gets the focus back after any use of the mouse but selecting text', { tag: '@full' }, async ({ page }) => {
+  const frame = await openWithPanels(page, 'stage,timeline');
+  const expectFocusOn = (tag: string) => expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe(tag);
+  const selectText = async () => {
+    await headline(frame).getByText('term').dblclick();
+    await expectFocusOn('IFRAME');
+  };
+  await selectText();
+  await frame.getByRole('button', { name: 'Step forward' }).click();
+  await expectFocusOn('BODY');
+  await selectText();
+  const { x, y } = await centerOf(frame.getByRole('region', { name: 'Timeline' }));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x - 50, y);
+  await page.mouse.up();
+  await expectFocusOn('BODY');
+  await selectText();
+  await frame.getByRole('region', { name: 'Cluster' }).dblclick();
+  await expectFocusOn('BODY');
+});
+
+test('a frame without an origin names the permission that the host page must add', { tag: '@full' }, async ({ page, baseURL }) => {
+  await page.goto(course);
+  await page.setContent(`<iframe sandbox="allow-scripts" src="${baseURL}?embed=1"></iframe>`);
+  await expect(page.frameLocator('iframe').getByText('allow-same-origin')).toBeVisible();
+});
+
 test.describe('on a touch screen', { tag: '@full' }, () => {
   test.use({ hasTouch: true });
+
+  for (const panels of ['stage', 'timeline']) {
+    test(`on the playhead under the ${panels}, a finger seeks by a tap or sideways, or scrolls the host page`, async ({ page }) => {
+      const frame = await openWithPanels(page, panels);
+      const playhead = frame.getByRole('slider');
+      const position = async () => Number(await playhead.getAttribute('aria-valuenow'));
+      const fingers = await Fingers.on(page);
+      const { x, y } = await centerOf(playhead);
+      const start = await position();
+      await page.touchscreen.tap(x + 60, y);
+      await expect.poll(position).toBeGreaterThan(start);
+      await fingers.drag({ x: x + 60, y }, -140, 0);
+      await expect.poll(position).toBeLessThan(start);
+      await fingers.drag({ x: x + 60, y }, 5, -120);
+      await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(50);
+      await idle(frame);
+      expect(await position()).toBeLessThan(start);
+    });
+  }
 
   test('over a timeline, one finger scrolls the host page or pans, and two zoom', async ({ page }) => {
     await page.goto(course);

@@ -1,6 +1,6 @@
 // Renders the embedded page (`?embed=1`), which shows one run in an iframe with the requested panels and a row of controls.
 
-import { lazy, type MouseEvent, type SyntheticEvent, use, useMemo, useRef } from 'react';
+import { lazy, type SyntheticEvent, use, useMemo, useRef } from 'react';
 import type { PageController } from '../../../session/contract/page.ts';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../../components/RetryingSuspense.tsx';
@@ -145,7 +145,7 @@ interface EmbedProps {
 /** Renders the embedded run: a caption, the requested panels and one row of controls. */
 export function Embed({ opening, panels }: EmbedProps) {
   return (
-    <div className={styles.page} data-embed onClick={giveFocusBack}>
+    <div className={styles.page} data-embed>
       <RetryingSuspense fallback={<main aria-busy="true" />}>
         <EmbedContent opening={opening} panels={panels} />
       </RetryingSuspense>
@@ -154,15 +154,6 @@ export function Embed({ opening, panels }: EmbedProps) {
       </LazyBoundary>
     </div>
   );
-}
-
-/**
- * Returns the focus to the host page after a mouse click, so that the arrow keys keep turning its slides. Clicks by keyboard or
- * screen reader have a `detail` of 0 and keep the focus here.
- */
-function giveFocusBack({ detail }: MouseEvent): void {
-  // Keep the focus if text is selected, so that it can be copied.
-  if (detail > 0 && getSelection()?.isCollapsed !== false) parent.focus();
 }
 
 function EmbedContent({ opening, panels }: EmbedProps) {

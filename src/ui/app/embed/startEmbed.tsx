@@ -11,6 +11,7 @@ import { parseEmbedOptions } from '../../state/embed/embedOptions.ts';
 import { loadWords } from '../../state/language.tsx';
 import { Embed, type EmbedOpenResult } from './Embed.tsx';
 import { listenToHost, postToHost, reportStateToHost } from './embedMessaging.ts';
+import { shareInputWithHost } from './hostInput.ts';
 
 /**
  * Starts the embedded page. It saves nothing and has no global keyboard shortcuts. The cluster starts only when the iframe
@@ -29,12 +30,14 @@ export async function startEmbed(root: Root): Promise<void> {
   );
   // When opened outside an iframe, there is no host page to talk to.
   const host = parent === window ? null : parent;
-  if (host !== null)
+  if (host !== null) {
+    shareInputWithHost(host);
     listenToHost(
       host,
       page,
       opening.then((result) => result.error),
     );
+  }
   const { error: openError } = await opening;
   if (openError !== null) {
     if (host !== null) postToHost(host, { type: 'error', error: openError });
