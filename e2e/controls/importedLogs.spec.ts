@@ -144,7 +144,7 @@ test('the report lists all of many leader changes, and shows close calls', { tag
   await expect(page.getByRole('region', { name: 'The lines behind it' }).locator('[data-chosen]')).toContainText('n1.log:3');
 });
 
-test('the report on logs that are merged without names starts with its doubt', { tag: '@full' }, async ({ page }) => {
+test('the report on logs that are interleaved without names starts with its doubt', { tag: '@full' }, async ({ page }) => {
   const timeOf = (line: string): string => /\d\d:\d\d:\d\d/.exec(line)?.[0] ?? '';
   const lines = ['n1.log', 'n2.log', 'n3.log'].flatMap((name) => readFileSync(samplePath(name), 'utf8').trimEnd().split('\n'));
   lines.sort((a, b) => timeOf(a).localeCompare(timeOf(b)));

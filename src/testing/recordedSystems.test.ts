@@ -38,9 +38,9 @@ describe.each([
   it('warns if lines are interleaved without node names', () => {
     const lines = joined[1].split(/(?<=\n)/).sort((a, b) => timeOf(a).localeCompare(timeOf(b)));
     for (const kept of [lines, lines.slice(lines.length / 4)]) {
-      const mixed: NamedText[] = [['all.log', kept.join('')]];
-      expect(importNamedTexts(mixed).warnings.map(({ kind }) => kind)).toContain('writerUnknown');
-      expect(findUnfoundedClaims({ how: 'sort', files: mixed }, faults)).toEqual([]);
+      const interleaved: NamedText[] = [['all.log', kept.join('')]];
+      expect(importNamedTexts(interleaved).warnings.map(({ kind }) => kind)).toContain('writerUnknown');
+      expect(findUnfoundedClaims({ how: 'sort', files: interleaved }, faults)).toEqual([]);
     }
   });
 

@@ -54,7 +54,7 @@ it.each([
 it.each([
   [['a1', 'b2', 'a1', 'b2'], 1],
   [['a1', 'a1', 'a1', 'a1'], 0],
-])('for lines by %j, prints the note on merged logs %i times', async (writers, count) => {
+])('for lines by %j, prints the note on interleaved logs %i times', async (writers, count) => {
   const text = writers.map((id, i) => `raft2026/12/29 00:36:4${i} INFO: ${id.repeat(8)} became leader at term ${i + 2}\n`).join('');
   const notes: string[] = [];
   const terminal: Partial<Terminal> = {

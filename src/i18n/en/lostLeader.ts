@@ -256,8 +256,8 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
 
 function headlineWithDoubts(report: LeaderChangeReport, change = report.changes[report.main]): string {
   const cut = report.hasCutLines === true ? 'This may be wrong, because lines were cut off at the edge of the screen.' : '';
-  const merged = report.coverage.isInterleaved === true ? 'This may be wrong, because not every line says which node wrote it.' : '';
-  return [headline(report, change), clockChangeDoubt(change), cut, merged].filter((text) => text !== '').join(' ');
+  const interleaved = report.coverage.isInterleaved === true ? 'This may be wrong, because not every line says which node wrote it.' : '';
+  return [headline(report, change), clockChangeDoubt(change), cut, interleaved].filter((text) => text !== '').join(' ');
 }
 
 const MAX_SUMMARIZED_PROBLEMS = 3;

@@ -16,9 +16,9 @@ export interface WriterLog {
    * - `stated`: by its own line, or by a file or host that has its name.
    * - `inferred`: by what other nodes logged.
    * - `unnamed`: it isn't, so `name` stands in.
-   * - `mixed`: several nodes wrote these lines.
+   * - `interleaved`: several nodes wrote these lines.
    */
-  identity?: 'stated' | 'inferred' | 'unnamed' | 'mixed';
+  identity?: 'stated' | 'inferred' | 'unnamed' | 'interleaved';
 }
 
 /** Followers hear of a new leader within this time. MongoDB's heartbeats are 2 s apart. */
@@ -79,13 +79,13 @@ export function identifyNodes(logs: readonly WriterLog[]): void {
   const identify = (name: string, lines: readonly SystemLogLine[]): [NonNullable<WriterLog['identity']>, NodeId?] => {
     const [self, second] = distinct(lines.flatMap(({ facts }) => facts.self ?? []));
     const peers = new Set(peersIn(lines));
-    if (self !== undefined) return second !== undefined || peers.has(self) ? ['mixed'] : ['stated', self];
+    if (self !== undefined) return second !== undefined || peers.has(self) ? ['interleaved'] : ['stated', self];
     const possible = ids.filter((id) => !peers.has(id));
     const [namesake, otherNamesake] = possible.filter((id) => isCalledLike(name, id));
     if (namesake !== undefined && otherNamesake === undefined) return ['stated', namesake];
     const wins = lines.filter(isWin);
     const [winner, otherWinner] = distinct(wins.flatMap((win) => winners.get(keyOf(win)) ?? announced(win)));
-    if (winner !== undefined) return otherWinner !== undefined || peers.has(winner) ? ['mixed'] : ['inferred', winner];
+    if (winner !== undefined) return otherWinner !== undefined || peers.has(winner) ? ['interleaved'] : ['inferred', winner];
     const [left, alsoLeft] = possible.filter((id) => !stated.includes(id));
     return left !== undefined && alsoLeft === undefined && ids.length >= 3 && writers.size === ids.length
       ? ['inferred', left]

@@ -8,7 +8,7 @@ import { omitUndefined } from '../jsonFields.ts';
 import type { LoggedNodeState } from '../importedTrace.ts';
 import type { CrossFileImportState, DetectableFormat, LogLineParser, ParsedEventCollector } from '../recorder.ts';
 import { parseDateTimeAt, type Timestamp } from '../timestamps.ts';
-import { STEP_BACK_MS } from '../why/mixedLogs.ts';
+import { STEP_BACK_MS } from '../why/interleavedLogs.ts';
 import { MAX_INITIAL_TERM } from '../termResets.ts';
 import { identifyNodes, type WriterLog } from './identifyNodes.ts';
 import { separateClusters } from './separateClusters.ts';
@@ -165,8 +165,8 @@ class SystemReader implements LogLineParser {
     const record = this.#record;
     const groups =
       this.#system.profile.hostsManyGroups === true ? [...new Set(lines.flatMap(({ facts }) => facts.group ?? []))] : [this.#system.name];
-    // A file that no line identifies may mix several nodes, whose votes and terms would contradict each other.
-    const mayBeMixed = record.writer === '' && (identity === 'inferred' || identity === 'unnamed');
+    // A file that no line identifies may interleave several nodes, whose votes and terms would contradict each other.
+    const mayBeInterleaved = record.writer === '' && (identity === 'inferred' || identity === 'unnamed');
     for (const line of lines) {
       const {
         node,
@@ -180,17 +180,17 @@ class SystemReader implements LogLineParser {
         continue;
       }
       if (identity === 'inferred' && line === lines[0]) record.warnMissing('writerInferred');
-      if (mayBeMixed || identity === 'unnamed') record.shared.nodeInfo(node).isOnlyFile = true;
+      if (mayBeInterleaved || identity === 'unnamed') record.shared.nodeInfo(node).isOnlyFile = true;
       // The addresses of all clusters share one table, in which their ids would collide.
       if (endpoint !== undefined && clusterId === '') record.collector.addresses.set(endpoint.node ?? node, endpoint.address);
       if (evidence !== undefined) record.markLineParsed();
       if (kind !== undefined)
         for (const cluster of group === undefined ? groups : [group])
-          this.#recordEvent(line, node, `${cluster} ${clusterId}`.trim(), mayBeMixed);
+          this.#recordEvent(line, node, `${cluster} ${clusterId}`.trim(), mayBeInterleaved);
     }
   }
 
-  #recordEvent({ facts }: SystemLogLine, node: NodeId, cluster: string, mayBeMixed: boolean): void {
+  #recordEvent({ facts }: SystemLogLine, node: NodeId, cluster: string, mayBeInterleaved: boolean): void {
     const record = this.#record;
     const { kind = 'note', state = {}, replies = [undefined], endsGroup } = facts;
     const key = `${node} ${cluster}`;
@@ -201,7 +201,7 @@ class SystemReader implements LogLineParser {
       if (state.term <= MAX_INITIAL_TERM && state.term < (this.#terms.get(key) ?? 0)) record.addEvent(node, 'start');
       this.#terms.set(key, state.term);
     }
-    const reported = mayBeMixed ? omitUndefined<LoggedNodeState>({ ...state, vote: undefined }) : state;
+    const reported = mayBeInterleaved ? omitUndefined<LoggedNodeState>({ ...state, vote: undefined }) : state;
     for (const reply of replies)
       record.addEvent(node, kind, reported, reply && { receives: { ...reply, type: 'RequestVoteReply', to: node } });
     if (endsGroup === true) record.endCluster();

@@ -20,7 +20,7 @@ import {
   isTiedToAddress,
   markSelfReports,
   splitConcatenatedLog,
-} from './mixedLogs.ts';
+} from './interleavedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
 import { termResetInserter } from './termResetEvidence.ts';
 import { interpretVaultSeals } from './vaultSeals.ts';
@@ -260,7 +260,7 @@ function nameOf({ writer, file }: LogLinesOfWriter, { files }: TraceBeforeLeader
   return writer ?? (files[file]?.name ?? '').replace(/^.*[\\/]/, '').replace(/\.(?:log|txt|json|out)\b.*$/, '');
 }
 
-/** Adds the members that have no Raft line in a merged log, but name themselves in other lines. */
+/** Adds the members that have no Raft line in an interleaved log, but name themselves in other lines. */
 function withAuthorsById(log: LogLinesOfWriter, authors: EvidenceAuthor[], [cluster, other]: readonly ClusterEvidence[]): EvidenceAuthor[] {
   if (cluster === undefined || other !== undefined) return authors;
   const ids = alternatingWriters(log).filter((id) => !authors.some(({ name }) => name === cluster.roster.resolve(id)));
@@ -309,16 +309,23 @@ function addWriterLog(
   const isHashicorp = trace.files[file]?.format === 'hashicorp';
   // hashicorp/raft's reader also warns of logs that follow one another, which have been split by now.
   const isUnattributed = !isHashicorp && hasUnattributedLines(log, trace);
-  const isMixed = groups < all.length || isUnattributed;
+  const hasSeveralWriters = groups < all.length || isUnattributed;
   const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
   const ordered = events.sortedByLine(step);
-  const isWriterUnknown = isUnattributed || (isMixed && isInterleaved(log, ordered, isHashicorp));
-  const seemsMerged = isWriterUnknown || (isHashicorp && !isMixed && hasRolesOfSeveralServers(log, ordered));
+  const isWriterUnknown = isUnattributed || (hasSeveralWriters && isInterleaved(log, ordered, isHashicorp));
+  const seemsInterleaved = isWriterUnknown || (isHashicorp && !hasSeveralWriters && hasRolesOfSeveralServers(log, ordered));
   const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
-    if (!isMixed && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
+    if (!hasSeveralWriters && log.self !== undefined) cluster.roster.addOwnId(name, log.self);
     if (cluster.logs.at(-1)?.lines !== lines)
-      cluster.logs.push({ file, lines, times, by: isMixed ? UNKNOWN_WRITER : name, isShared: groups > 1, isInterleaved: seemsMerged });
+      cluster.logs.push({
+        file,
+        lines,
+        times,
+        by: hasSeveralWriters ? UNKNOWN_WRITER : name,
+        isShared: groups > 1,
+        isInterleaved: seemsInterleaved,
+      });
     if (log.isReplaced === true) cluster.replaced.add(name);
     if (log.filters.length === 0) cluster.unfiltered.add(name);
     if (log.profile !== undefined && (log.profile.product !== 'other' || cluster.profile === UNKNOWN_SYSTEM)) cluster.profile = log.profile;
@@ -335,12 +342,12 @@ function addWriterLog(
     if (Number.isNaN(at)) return;
     const isNamed = from < next && (!isWriterUnknown || !isHashicorp || isTiedToAddress(ordered, from, item));
     const cluster = (author ?? all[0])?.cluster;
-    if (item !== undefined && cluster !== undefined && !isNamed && isMixed && (isWriterUnknown || item.writer !== undefined)) {
+    if (item !== undefined && cluster !== undefined && !isNamed && hasSeveralWriters && (isWriterUnknown || item.writer !== undefined)) {
       const name = cluster.roster.resolve(item.writer ?? '');
       if (name !== undefined || ANY_WRITER_KINDS.has(item.kind))
         addEvidence({ cluster, name: name ?? UNKNOWN_WRITER }, item, file, line, at, slacks[i] || 0);
     } else if (item !== undefined) {
-      const isOwn = author !== undefined && (from < next || isMixed);
+      const isOwn = author !== undefined && (from < next || hasSeveralWriters);
       const owners = isOwn ? [author] : PROCESS_WIDE_KINDS.has(item.kind) ? all : all.slice(0, MAX_GROUPS);
       for (const owner of owners) addEvidence(owner, item, file, line, at, slacks[i] || 0);
     }

@@ -25,7 +25,7 @@ import { isInitialElection, type LeaderChangeReport } from './leaderReport.ts';
 import { groupChangesByCause, mostSevereLeaderReport } from './severity.ts';
 import { memberLogCoverageOf } from './logCoverage.ts';
 import type { KnownMember } from './memberNameResolver.ts';
-import { doubtIfInterleaved } from './mixedLogs.ts';
+import { doubtIfInterleaved } from './interleavedLogs.ts';
 import { isSingleServer } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure, twoLeadersShareTerm } from './leaderTenures.ts';
 import {

@@ -207,9 +207,9 @@ function isLostByFollowers(evidence: EvidenceIndex, old: LeaderTenure, missed: r
   const later = last.latest + 2 * evidence.electionTimeout.ms;
   if (evidence.find('content', later, Infinity).length > 0 || evidence.find('content', last.at, Infinity, old.leader).length > 0)
     return false;
-  // In a merged log, a member has no list of lines, only the evidence that names it or that only a leader logs.
-  const isMerged = evidence.parts.logs.some(({ isInterleaved }) => isInterleaved);
-  if (isMerged && evidence.parts.items.some(({ by, at, detail }) => at >= later && (by === old.leader || detail === 'asLeader')))
+  // In an interleaved log, a member has no list of lines, only the evidence that names it or that only a leader logs.
+  const isInterleaved = evidence.parts.logs.some((log) => log.isInterleaved);
+  if (isInterleaved && evidence.parts.items.some(({ by, at, detail }) => at >= later && (by === old.leader || detail === 'asLeader')))
     return false;
   return evidence.lineFrom(old.leader, later) === undefined;
 }

@@ -365,7 +365,7 @@ export interface MemberLogCoverage {
   readonly missing: readonly string[];
   /** The logs that don't say whose they are, and may be those of `missing` members. */
   readonly unidentified?: readonly string[];
-  /** True if several members' lines seem to be merged in one log, without names in front. Nothing is `certain` then. */
+  /** True if several members' lines seem to be interleaved in one log, without names in front. Nothing is `certain` then. */
   readonly isInterleaved?: boolean;
   /** True if the logs name fewer than three members, and nothing shows that the cluster is really that small. */
   readonly hasUnnamed: boolean;

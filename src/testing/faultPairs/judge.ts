@@ -25,7 +25,7 @@ export interface FaultPairRecording {
 
 const linesOf = (text: string): string[] => text.split(/(?<=\n)/);
 
-/** Merges logs by time without naming their writers, as `tail -q -f` would. */
+/** Interleaves logs by time without naming their writers, as `tail -q -f` would. */
 function interleave(files: readonly NamedText[]): string {
   const timed = files.flatMap(([, text]) => {
     let time = 0;

@@ -10,7 +10,7 @@ function logsOf(name: string): string[] {
   return ['n1', 'n2', 'n3'].map((node) => decode(sampleBytes(`${name}/${node}.log`), 'utf-8'));
 }
 
-function importMerged(name: string, skippedShare = 0) {
+function importInterleaved(name: string, skippedShare = 0) {
   const timed = logsOf(name).flatMap((text) => {
     let time = '';
     return text
@@ -34,8 +34,8 @@ it.each([
   ['vaultAndNomad:vaultLeftSealed', 0.5],
   ['restarts:followersFrozen', 0],
   ['systems/mongodb', 0],
-])('is certain of nothing in the merged logs of %s', (name, skippedShare) => {
-  const json = buildLogCheckJson(importMerged(name, skippedShare), []);
+])('is certain of nothing in the interleaved logs of %s', (name, skippedShare) => {
+  const json = buildLogCheckJson(importInterleaved(name, skippedShare), []);
   expect(json).toMatchObject({ why: { interleaved: true, says: expect.stringContaining('This may be wrong') as string } });
   expect(JSON.stringify(json)).not.toContain('"certain":true');
 });
@@ -47,16 +47,16 @@ it.each([
   ['membership:nomadRecovered', 'members on a node was replaced by force'],
   ['vaultAndNomad:nomadFollowerKilled', 'A node had no reply'],
   ['systems/mongodb', 'A node started no election'],
-])('names a writer in the merged logs of %s only if a line does', (name, sentence) => {
-  expect(formatLogCheckFindings(importMerged(name), []).join('\n')).toContain(sentence);
+])('names a writer in the interleaved logs of %s only if a line does', (name, sentence) => {
+  expect(formatLogCheckFindings(importInterleaved(name), []).join('\n')).toContain(sentence);
 });
 
-it.each(['etcd-faults/follower-cut-off', 'vaultAndNomad:consulCutOff'])('keeps the leader in the merged logs of %s', (name) => {
-  expect(importMerged(name).why).toMatchObject([{ changes: [] }]);
+it.each(['etcd-faults/follower-cut-off', 'vaultAndNomad:consulCutOff'])('keeps the leader in the interleaved logs of %s', (name) => {
+  expect(importInterleaved(name).why).toMatchObject([{ changes: [] }]);
 });
 
-it('updates a followed change once its log turns out to be merged', () => {
-  const trace = importMerged('etcd-faults/frozen');
+it('updates a followed change once its log turns out to be interleaved', () => {
+  const trace = importInterleaved('etcd-faults/frozen');
   const why = trace.why.map((report) => ({ ...report, coverage: { ...report.coverage, isInterleaved: false } }));
   const tracker = new LiveFindingTracker();
   for (const now of [0, 5000]) tracker.confirmed({ trace: { ...trace, why }, verdicts: [] }, now);
@@ -85,7 +85,7 @@ it('keeps the stop of a node that restarts at a new address', () => {
   expect(explainAsOneNode(restartedAt('127.0.0.9:21021'))).toContain('was told to stop');
 });
 
-it('takes a start at another member’s address for a sign of merging', () => {
+it('takes a start at another member’s address for a sign of interleaving', () => {
   const trace = importNamedTexts([['all.log', restartedAt('127.0.0.1:21031').join('\n')]]);
   expect(buildLogCheckJson(trace, [])).toHaveProperty('why.interleaved');
 });

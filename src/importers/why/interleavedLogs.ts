@@ -89,14 +89,14 @@ function changesIdOnlyWhenWiped(events: EventList): boolean {
 }
 
 /**
- * Returns whether a log of several nodes is merged, rather than pasted node by node. The Raft line above another line then says nothing
+ * Returns whether a log of several nodes is interleaved, rather than pasted node by node. The Raft line above another line then says nothing
  * about who wrote that line.
  */
 export function isInterleaved(log: LogLinesOfWriter, events: EventList, onlyRolesAreNamed: boolean): boolean {
   if (log.hasRolesOfOneServer === true) return false;
   if (alternates(events.map(({ lane }) => lane)) || alternatingWriters(log).length > 0) return true;
   if (log.profile?.product === 'etcd' && changesIdOnlyWhenWiped(events)) return false;
-  // Nodes that each log one burst of Raft lines don't alternate even in a merged log.
+  // Nodes that each log one burst of Raft lines don't alternate even in an interleaved log.
   const isInTimeOrder = log.times.every((time, i) => !(time < (log.times[i - 1] ?? time) - STEP_BACK_MS));
   const named = new Set(events.flatMap(({ kind, line }) => (onlyRolesAreNamed && kind !== 'role' ? [] : line)));
   return isInTimeOrder && log.evidence.some((item, i) => item !== undefined && item.writer === undefined && !named.has(log.lines[i] ?? 0));
@@ -106,7 +106,7 @@ export function isInterleaved(log: LogLinesOfWriter, events: EventList, onlyRole
 const ROLE_DELAY_MS = 50;
 
 /**
- * Returns whether the writer of an event in a merged log of hashicorp/raft is known. Only a change of role has an address, and it also
+ * Returns whether the writer of an event in an interleaved log of hashicorp/raft is known. Only a change of role has an address, and it also
  * accounts for the line that led to it.
  */
 export function isTiedToAddress(events: EventList, i: number, item: LeaderLossEvidence | undefined): boolean {
