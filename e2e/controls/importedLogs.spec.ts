@@ -151,5 +151,7 @@ test('the report on logs that are interleaved without names starts with its doub
   await Playground.openDefault(page);
   await dropFiles(page, [{ name: 'all.log', text: `${lines.join('\n')}\n` }]);
   const report = page.getByRole('region', { name: 'Why the leader changed' });
-  await expect(report.getByText('This may be wrong, because not every line says which node wrote it.')).toBeInViewport();
+  await expect(
+    report.getByText('This may be wrong, because the lines may be from several nodes, interleaved without host names.'),
+  ).toBeInViewport();
 });

@@ -256,7 +256,10 @@ function headline(report: LeaderChangeReport, change = report.changes[report.mai
 
 function headlineWithDoubts(report: LeaderChangeReport, change = report.changes[report.main]): string {
   const cut = report.hasCutLines === true ? 'This may be wrong, because lines were cut off at the edge of the screen.' : '';
-  const interleaved = report.coverage.isInterleaved === true ? 'This may be wrong, because not every line says which node wrote it.' : '';
+  const interleaved =
+    report.coverage.isInterleaved === true
+      ? 'This may be wrong, because the lines may be from several nodes, interleaved without host names.'
+      : '';
   return [headline(report, change), clockChangeDoubt(change), cut, interleaved].filter((text) => text !== '').join(' ');
 }
 

@@ -4,7 +4,7 @@ import { formatMemberNames, joinSentences } from './lostLeaderClauses.ts';
 import { pluralize } from './nouns.ts';
 
 export const INTERLEAVED_NOTE =
-  'Several nodes’ lines seem to be interleaved without host names, so stops, freezes and connection errors may be missed, and this report may be wrong. Export the logs with the host of each line, or as one file per node.';
+  'Several nodes’ lines may be interleaved without host names, though one node’s log can look the same. Stops, freezes and connection errors may be missed, and this report may be wrong. Export the logs unfiltered, with the host of each line or as one file per node.';
 
 /** Says which logs are missing, filtered or interleaved, and what can't be concluded as a result. Empty if none is. */
 export function describeMissingLogs(report: LeaderChangeReport, change = report.changes[report.main]): string {
