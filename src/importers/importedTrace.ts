@@ -105,7 +105,7 @@ export interface ImportedNodeTimeline {
   readonly node: NodeId;
   /** The name to display: the host or container in front of the node's lines, else the name of its file, else `node`. */
   readonly label: string;
-  /** True if no line identifies the node, so that it is named after its file. Such a file may mix the lines of several nodes. */
+  /** True if no line identifies the node, so that it is named after its file. Such a file may interleave the lines of several nodes. */
   readonly isOnlyFile: boolean;
   /** True if the node's lines were read with an expression that can't show a restart. */
   readonly hidesStarts?: boolean | undefined;

@@ -178,7 +178,7 @@ export class ParsedEventCollector {
 
   /**
    * Sets the time of the current line, and of later lines that have no timestamp. Warns if the clock has stepped backwards.
-   * @param clockOwner identifies the clock, since one file can mix lines from several machines
+   * @param clockOwner identifies the clock, since one file can interleave lines from several machines
    */
   setTime(stamp: Timestamp | null, clockOwner = this.writer): void {
     this.#raftLines += 1;

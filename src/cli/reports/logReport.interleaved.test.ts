@@ -10,7 +10,7 @@ function logsOf(name: string): string[] {
   return ['n1', 'n2', 'n3'].map((node) => decode(sampleBytes(`${name}/${node}.log`), 'utf-8'));
 }
 
-function importInterleaved(name: string, skippedShare = 0) {
+function interleave(name: string): string[] {
   const timed = logsOf(name).flatMap((text) => {
     let time = '';
     return text
@@ -22,7 +22,11 @@ function importInterleaved(name: string, skippedShare = 0) {
         return { line, time };
       });
   });
-  const lines = timed.toSorted((a, b) => a.time.localeCompare(b.time)).map(({ line }) => `${line}\n`);
+  return timed.toSorted((a, b) => a.time.localeCompare(b.time)).map(({ line }) => `${line}\n`);
+}
+
+function importInterleaved(name: string, skippedShare = 0) {
+  const lines = interleave(name);
   return importNamedTexts([['all.log', lines.slice(skippedShare * lines.length).join('')]]);
 }
 
@@ -107,4 +111,58 @@ it('accepts a skipped role between rotated files that are out of order', () => {
 it('accepts the filtered log of an etcd node that rejoined with a new id', () => {
   const lines = linesOf('etcdMaintenance', 'replaced/n2.log').filter((line) => line.includes('raft'));
   expect(explainAsOneNode(lines)).toContain('f492… lost the lead');
+});
+
+it.each([
+  ['a connection to itself', 'etcdIncidents:shutDown', 90, 12],
+  ['itself as an inactive peer', 'etcdMaintenance:allStopped', 108, 12],
+  ['a line by a peer', 'etcdMaintenance:forcedRestarted', 30, 12],
+  ['a restart under a peer’s id', 'etcdMaintenance:forcedOut', 36, 25],
+  ['a leader without data', 'witnesses:nomadNonVoter', 12, 12],
+  ['a leader that has just started', 'restarts:followersFrozen', 12, 12],
+])('doubts a short excerpt that shows %s', (_, name, from, count) => {
+  const json = buildLogCheckJson(
+    importNamedTexts([
+      [
+        'all.log',
+        interleave(name)
+          .slice(from, from + count)
+          .join(''),
+      ],
+    ]),
+    [],
+  );
+  expect(json).toHaveProperty('why.says', expect.stringContaining('This may be wrong'));
+  expect(JSON.stringify(json)).not.toContain('"certain":true');
+});
+
+it('doubts interleaved warnings in a file that is named after one of the nodes', () => {
+  const lines = interleave('membership:vaultSplit').filter((line) => /WARN|ERROR/.test(line));
+  expect(buildLogCheckJson(importNamedTexts([['n2.log', lines.join('')]]), [])).toHaveProperty('why.interleaved', true);
+});
+
+it('keeps the name of a node that later gets the address of a peer that was down', () => {
+  const start = (own: number, peer: number): string =>
+    `initial configuration: index=9 servers="[{Suffrage:Voter ID:n1 Address:10.0.0.${own}:8300} {Suffrage:Voter ID:n2 Address:10.0.0.${peer}:8300}]"`;
+  const lines = [
+    start(1, 2),
+    'entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"',
+    'failed to heartbeat to: peer=10.0.0.2:8300 error="dial tcp 10.0.0.2:8300: connect: connection refused"',
+    'failed to contact quorum of nodes, stepping down',
+    start(2, 1),
+  ].map((message, i) => `2026-12-25T01:00:0${2 * i}.000Z [INFO]  agent.server.raft: ${message}\n`);
+  const json = buildLogCheckJson(importNamedTexts([['n1.log', lines.join('')]]), []);
+  expect(json).toHaveProperty('why.says', expect.stringMatching(/^n1 stepped down/));
+});
+
+it.each([1, 2])('doesn’t blame a RabbitMQ node whose log was rotated while it joined (%i)', (node) => {
+  const lines = (logsOf('systems/khepri')[node] ?? '').trimEnd().split('\n');
+  const json = buildLogCheckJson(importNamedTexts([['node.log', `${[...lines.slice(7), ...lines.slice(0, 7)].join('\n')}\n`]]), []);
+  expect(json).toHaveProperty('why.says', expect.not.stringContaining('was no longer heard'));
+});
+
+it('doesn’t claim that a log is interleaved if a filter has removed the start under a new id', () => {
+  const lines = linesOf('etcdMaintenance', 'replaced/n2.log').filter((line) => /leader|elect/.test(line));
+  const findings = formatLogCheckFindings(importNamedTexts([['n2.log', lines.join('\n')]]), []);
+  expect(findings.join('\n')).toContain('one node’s log can look the same');
 });

@@ -21,7 +21,7 @@ function dropReplacedPrimaries(lines: readonly SystemLogLine[]): void {
   for (const line of lines) {
     const { kind, state: { role, leader } = {}, evidence } = line.facts;
     if (kind === 'start' || role !== undefined || evidence?.kind === 'laterAnswer') win = role === 'leader' ? line : undefined;
-    // A claim right after the win is kept, because it reveals a log that mixes several nodes.
+    // A claim right after the win is kept, because it reveals a log that interleaves several nodes.
     const isPrimary = win !== undefined && msBetween(win, line) > CORRECTION_MS;
     if (typeof leader === 'string' && isPrimary) line.facts = { evidence: { kind: 'linkUp', peer: leader } };
     else if (typeof leader === 'string') claims.set(leader, line);

@@ -15,10 +15,11 @@ import { findUnidentifiedLogs } from './logCoverage.ts';
 import { type KnownMember, MemberNameResolver } from './memberNameResolver.ts';
 import {
   alternatingWriters,
+  hasLineOfPeer,
   hasRolesOfSeveralServers,
   isInterleaved,
   isTiedToAddress,
-  markSelfReports,
+  markLinesOfOthers,
   splitConcatenatedLog,
 } from './interleavedLogs.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
@@ -113,7 +114,7 @@ export function buildEvidenceIndexes(
   const addresses = new Map(records.flatMap(({ collector }) => [...collector.addresses]));
   const clusters = Array.from({ length: Math.max(1, trace.clusters.length) }, () => newClusterEvidence(addresses, known));
   const logs = records.map((record) =>
-    [...record.collector.logs.values()].flatMap((log) => splitConcatenatedLog(log, record.events, lanes)),
+    [...record.collector.logs.values()].flatMap((log) => splitConcatenatedLog(log, record.events, trace)),
   );
   const [none, byFile] = [events.slice(0, 0), events.groupBy(({ file }) => file)];
   const eventsOf = eventsByLog(logs, (file) => records[file]?.events ?? none);
@@ -156,7 +157,7 @@ export function buildEvidenceIndexes(
     const observers = parts.profile.hasObservers === true ? findObservers(trace, i, roster) : new Set<string>();
     return new EvidenceIndex({
       ...parts,
-      logs: markSelfReports(parts.logs, sorted),
+      logs: markLinesOfOthers(parts.logs, sorted, parts.profile, isTimed),
       // Without times, a silence can't be measured.
       ...(!isTimed && { linesByMember: new Map() }),
       isTimed,
@@ -313,7 +314,8 @@ function addWriterLog(
   const step = (lines[0] ?? 0) <= (lines.at(-1) ?? 0) ? 1 : -1;
   const ordered = events.sortedByLine(step);
   const isWriterUnknown = isUnattributed || (hasSeveralWriters && isInterleaved(log, ordered, isHashicorp));
-  const seemsInterleaved = isWriterUnknown || (isHashicorp && !hasSeveralWriters && hasRolesOfSeveralServers(log, ordered));
+  const seemsInterleaved =
+    isWriterUnknown || (!hasSeveralWriters && (isHashicorp ? hasRolesOfSeveralServers(log, ordered) : hasLineOfPeer(log, ordered, trace)));
   const timestamped = timestampedLines(log);
   for (const { cluster, name } of all) {
     if (!hasSeveralWriters && log.self !== undefined) cluster.roster.addOwnId(name, log.self);

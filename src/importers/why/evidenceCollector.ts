@@ -39,6 +39,8 @@ export interface LogLinesOfWriter {
   readonly isReplaced?: boolean;
   /** True if the addresses in hashicorp/raft's lines show that all changes of role are one server's. */
   hasRolesOfOneServer?: boolean;
+  /** The peers that etcd's text logger called inactive. It gives no reason, so that isn't evidence about them. */
+  inactivePeers?: Set<string> | undefined;
 }
 
 type LineFilter = (text: string, evidence: LeaderLossEvidence | null) => boolean;
@@ -73,6 +75,7 @@ const OWN_ID = /"local-member-id": ?"(\w+)"/;
 /** Matches the few lines of etcd's text logger, other than Raft's, that name their writer. */
 const OWN_ID_IN_TEXT = /etcdserver: (?:forcing restart of member |(?=\w+ (?:starts leadership transfer|failed to transfer)))([0-9a-f]+) /;
 const ownIdInText = (text: string): string | undefined => OWN_ID_IN_TEXT.exec(text)?.[1];
+const INACTIVE_PEER = /rafthttp: peer ([0-9a-f]{1,16}) became inactive/;
 const VAULT_ID = /LocalID:\\?"([^\s"\\]+)/;
 /** Matches the lines of a startup banner in which Consul, Vault and Nomad identify themselves. */
 const SELF_IN_BANNER = /(?:Node ID: '|Cluster Address: https:\/\/|Advertise Addrs: [^;]*; RPC: )([^\s;"']+)/;
@@ -111,6 +114,8 @@ export class EvidenceCollector {
     const head = evidence === null ? '' : text.slice(0, MAX_EVIDENCE_LINE_LENGTH);
     const id = evidence === null ? undefined : OWN_ID.exec(head)?.[1];
     log.self ??= id;
+    const inactive = INACTIVE_PEER.exec(text)?.[1];
+    if (inactive !== undefined) (log.inactivePeers ??= new Set()).add(this.#intern(inactive));
     if (evidence !== null) this.#readNames(head, evidence, log);
     if (head.includes('emoved ourself')) this.#markOwnRemoval(log, stamp);
     const at = log.evidence.length;

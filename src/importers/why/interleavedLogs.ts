@@ -3,11 +3,14 @@
  * member, but a stop signal or a connection error usually doesn't.
  */
 import type { EventList } from '../eventList.ts';
-import type { ImportedNodeTimeline } from '../importedTrace.ts';
+import type { ImportedTrace } from '../importedTrace.ts';
+import type { SystemProfile } from '../systems/systemProfile.ts';
 import type { LeaderLossEvidence } from './evidence.ts';
 import type { LogLinesOfWriter } from './evidenceCollector.ts';
 import type { LossEvidenceLine, MemberLog } from './evidenceIndex.ts';
 import type { LeaderChangeReport, LeaderLossStatement } from './leaderReport.ts';
+
+type LanesAndMessages = Pick<ImportedTrace, 'lanes' | 'messages'>;
 
 /** A step back in time of more than this starts another log. A smaller one may come from timestamps in whole seconds. */
 export const STEP_BACK_MS = 1500;
@@ -17,20 +20,22 @@ const MAX_PARTS = 50;
  * Splits a log in which several nodes follow one another: where the time steps back, and where a server restarts under a new id. Returns
  * the log unsplit unless each part is one node's.
  */
-export function splitConcatenatedLog(log: LogLinesOfWriter, events: EventList, lanes: readonly ImportedNodeTimeline[]): LogLinesOfWriter[] {
+export function splitConcatenatedLog(log: LogLinesOfWriter, events: EventList, trace: LanesAndMessages): LogLinesOfWriter[] {
   const { times, lines } = log;
   const stepsBack = new Set<number>();
   for (let i = 1; i < times.length; i += 1) if ((times[i] ?? 0) < (times[i - 1] ?? 0) - STEP_BACK_MS) stepsBack.add(startOfBanner(log, i));
   const mayChangeId = log.profile?.product === 'etcd' && events.rows.some((_, i) => events.laneOf(i) !== events.laneOf(0));
   if ((stepsBack.size === 0 && !mayChangeId) || stepsBack.size >= MAX_PARTS) return [log];
-  const nodeAt = new Map(events.map(({ line, lane }) => [line, lanes[lane]?.node]));
+  const nodeAt = new Map(events.map(({ line, lane }) => [line, trace.lanes[lane]?.node]));
   const starts = [0, ...stepsBack, ...(mayChangeId ? findStartsWithNewId(log, nodeAt, stepsBack) : [])].sort((a, b) => a - b);
   if (starts.length === 1) return [log];
   const nodes = starts.map((start, i) => [...new Set([...lines.subarray(start, starts[i + 1])].flatMap((line) => nodeAt.get(line) ?? []))]);
   if (nodes.some(({ length }) => length !== 1) || new Set(nodes.flat()).size === 1) return [log];
+  if (starts.some((start, i) => i > 0 && !stepsBack.has(start) && haveTalked(nodes[i - 1]?.[0], nodes[i]?.[0], trace))) return [log];
   return starts.map((start, i) => ({
     ...log,
     self: undefined,
+    inactivePeers: undefined,
     isReplaced: i + 1 < starts.length && !stepsBack.has(starts[i + 1] ?? 0),
     lines: lines.slice(start, starts[i + 1]),
     times: times.slice(start, starts[i + 1]),
@@ -135,12 +140,53 @@ export function hasRolesOfSeveralServers(log: LogLinesOfWriter, events: EventLis
   return isOrderKnown && (skips('follower', 'candidate', 'leader') || skips('leader', 'follower', 'candidate'));
 }
 
-/** Marks each log that was taken for one member's, but in which that member can't reach itself. Others wrote those lines. */
-export function markSelfReports(logs: readonly MemberLog[], items: readonly LossEvidenceLine[]): MemberLog[] {
-  // A server whose configuration is out of date may call its own address, but then it gets an answer.
-  const isSelfReport = ({ kind, by, peer, detail, error }: LossEvidenceLine): boolean =>
-    by === peer && (kind === 'noContact' || (kind === 'link' && detail !== 'anyPeer' && (error === 'refused' || error === 'timeout')));
-  const writers = new Set(items.filter(isSelfReport).map(({ file, by }) => `${file} ${by}`));
+/** A server whose configuration is out of date may call its own address, but then it gets an answer. */
+const isUnanswered = ({ kind, detail, error }: LeaderLossEvidence): boolean =>
+  kind === 'noContact' || (kind === 'link' && detail !== 'anyPeer' && (error === 'refused' || error === 'timeout'));
+
+/** Returns whether two nodes exchanged a message. One didn't replace the other then. */
+function haveTalked(a: string | undefined, b: string | undefined, { messages }: LanesAndMessages): boolean {
+  return a !== b && messages.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+}
+
+/** Returns whether an etcd log with one member's Raft lines also has a line by one of its peers. */
+export function hasLineOfPeer(log: LogLinesOfWriter, events: EventList, trace: LanesAndMessages): boolean {
+  if (log.writer !== null || log.profile?.product !== 'etcd' || events.length === 0) return false;
+  const self = trace.lanes[events.laneOf(0)]?.node ?? '';
+  const writers = new Set(log.evidence.flatMap((item) => item?.writer ?? []));
+  return log.inactivePeers?.has(self) === true || [...writers].slice(0, MAX_PARTS).some((id) => haveTalked(self, id, trace));
+}
+
+/** With default settings, a follower waits at least twice as long before an election. */
+const TOO_SOON_TO_LEAD_MS = 500;
+
+/** Returns the lines that only a leader logs, but that come right after their supposed writer started or had no data, without an election. */
+function findUnelectedLeaders(items: readonly LossEvidenceLine[]): LossEvidenceLine[] {
+  // Vault can win as soon as it starts, so a start with data counts only if no filter has removed the wins.
+  const hasWins = items.some(({ kind }) => kind === 'won');
+  const [startedAt, followedAt] = [new Map<string, number>(), new Map<string, number>()];
+  return items.filter(({ kind, detail, by, at, latest }) => {
+    if (kind === 'start') startedAt.set(by, at);
+    const startsAsFollower = hasWins && kind === 'follower' && latest - (startedAt.get(by) ?? -Infinity) <= ROLE_DELAY_MS;
+    if (startsAsFollower || kind === 'reachedByLeader' || (kind === 'start' && detail === 'empty')) followedAt.set(by, at);
+    else if (kind === 'timerFired' || kind === 'stands' || kind === 'won') followedAt.delete(by);
+    return detail === 'asLeader' && latest - (followedAt.get(by) ?? -Infinity) < TOO_SOON_TO_LEAD_MS;
+  });
+}
+
+/** Marks each log that was taken for one member's, but has lines that this member can't have written. */
+export function markLinesOfOthers(
+  logs: readonly MemberLog[],
+  items: readonly LossEvidenceLine[],
+  { product }: SystemProfile,
+  isTimed: boolean,
+): MemberLog[] {
+  // etcd names its peers by id, and has no connection to its own.
+  const isSelfReport = (item: LossEvidenceLine): boolean =>
+    item.by === item.peer &&
+    (isUnanswered(item) || (product === 'etcd' && (item.kind === 'link' || item.kind === 'linkUp') && item.detail !== 'anyPeer'));
+  const ofOthers = [...items.filter(isSelfReport), ...(isTimed ? findUnelectedLeaders(items) : [])];
+  const writers = new Set(ofOthers.map(({ file, by }) => `${file} ${by}`));
   const isAlone = (log: MemberLog): boolean => logs.every(({ by }) => by === log.by);
   return logs.map((log) => (writers.has(`${log.file} ${log.by}`) && isAlone(log) ? { ...log, isInterleaved: true } : log));
 }
