@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react';
 import { DropdownMenu, Popover as Radix } from 'radix-ui';
-import { type MouseEvent, type ReactNode, useRef } from 'react';
+import { type MouseEvent, type ReactNode, useRef, useState } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import type { Point } from '../viz/geometry.ts';
@@ -74,9 +74,25 @@ function MenuSurface({ label, entries, align, side = 'bottom' }: Required<Omit<M
 
 /** Implements `Menu`, a dropdown menu at a button. */
 export function MenuImpl({ trigger, label, entries, align = 'end', defaultOpen }: MenuProps & { defaultOpen: boolean }) {
+  const [open, setOpen] = useState(defaultOpen);
+  // Radix toggles the menu on a press, but a finger or pen may be starting to scroll. Wait for the release, which scrolling cancels.
+  const openAfterRelease = useRef<boolean | null>(null);
   return (
-    <DropdownMenu.Root modal={false} defaultOpen={defaultOpen}>
-      <DropdownMenu.Trigger asChild>{trigger}</DropdownMenu.Trigger>
+    <DropdownMenu.Root modal={false} open={open} onOpenChange={setOpen}>
+      <DropdownMenu.Trigger
+        asChild
+        onPointerDown={(event) => {
+          const mayScroll = event.pointerType === 'touch' || event.pointerType === 'pen';
+          openAfterRelease.current = mayScroll && event.button === 0 ? !open : null;
+          if (mayScroll) event.preventDefault();
+        }}
+        onPointerUp={() => {
+          if (openAfterRelease.current !== null) setOpen(openAfterRelease.current);
+        }}
+        onPointerLeave={() => (openAfterRelease.current = null)}
+      >
+        {trigger}
+      </DropdownMenu.Trigger>
       <MenuSurface label={label} entries={entries} align={align} />
     </DropdownMenu.Root>
   );
