@@ -1,5 +1,6 @@
 /** Browser tests of the frame on a phone: the first minute, the order of the parts, and the budget of controls. */
 import { crowdedStates } from './support/crowdedStates.ts';
+import { Fingers } from './support/fingers.ts';
 import { controlNames, expectWithinBudget, frameParts } from './support/frame.ts';
 import { ModeNavigator } from './support/modes.ts';
 import { Playground } from './support/playground.ts';
@@ -97,7 +98,7 @@ for (const [width, height] of [
 
     test('a lesson’s task shows its tools, and the actions for a tapped node', async ({ page }) => {
       const playground = await Playground.openDefault(page, './#lesson=figure-8&at=4');
-      await expect(page.getByRole('toolbar').getByRole('button').first()).toBeInViewport({ ratio: 0.5 });
+      await expect(page.getByRole('toolbar').getByRole('button').first()).toBeInViewport({ ratio: 0.9 });
       await expect(playground.node('S3').locator('circle').first()).toBeInViewport({ ratio: 0.9 });
       await playground.node('S2').locator('circle').first().tap({ force: true });
       await expect(page.getByRole('button', { name: 'Crash S2' })).toBeInViewport({ ratio: 0.9 });
@@ -119,4 +120,54 @@ test('on its side, a phone tells two clusters apart and fits its dialogs', { tag
   expect.soft((await dialog.getByRole('listbox').boundingBox())?.width).toBeLessThanOrEqual((await dialog.boundingBox())?.width ?? NaN);
   // No style sheet has safe-area insets, so the page must not ask to be drawn under the notch.
   await expect(page.locator('meta[name=viewport]')).not.toHaveAttribute('content', /viewport-fit/);
+});
+
+test('a swipe that starts on a menu’s button leaves the menu closed, and a tap toggles it', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page);
+  await page.getByRole('button', { name: 'Explore' }).tap();
+  const button = page.getByRole('button', { name: /^All questions/ });
+  await button.tap();
+  await expect(page.getByRole('menu')).toBeVisible();
+  await button.tap();
+  await expect(page.getByRole('menu')).toBeHidden();
+  const { x = NaN, y = NaN } = (await button.boundingBox()) ?? {};
+  await (await Fingers.on(page)).drag({ x: x + 100, y: y + 20 }, 0, -80);
+  await expect.poll(async () => (await button.boundingBox())?.y).toBeLessThan(y);
+  expect(await button.getAttribute('aria-expanded')).toBe('false');
+});
+
+test.describe('on a small phone’s side', { tag: '@full' }, () => {
+  test.use({ viewport: { width: 750, height: 342 } });
+
+  test('a task’s buttons stay in the text column', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#lesson=figure-8&at=4');
+    await playground.node('S2').locator('circle').first().tap({ force: true });
+    await page.getByRole('button', { name: 'Crash S2' }).tap();
+    const row = page.getByRole('button', { name: 'Restart step' }).locator('..');
+    expect(await row.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
+  });
+
+  test('an exercise shows the verdict below the code', async ({ page }) => {
+    await page.goto('./#write=rule/quorumSize');
+    await page.getByRole('button', { name: 'Code', exact: true }).tap();
+    await expect(page.locator('[data-verdict]').getByText('Your function returns nothing yet.')).toBeInViewport({ ratio: 1 });
+  });
+
+  test('the form for a new run keeps clear of its border, and scrolls as a whole', async ({ page }) => {
+    await (await Playground.openDefault(page)).elect();
+    await page.getByRole('button', { name: 'More', exact: true }).tap();
+    await page.getByRole('menuitem', { name: 'New run…' }).tap();
+    const heading = await page.getByRole('heading', { name: 'How many nodes?' }).boundingBox();
+    const dialog = await page.getByRole('dialog').boundingBox();
+    expect((heading?.x ?? NaN) - (dialog?.x ?? NaN)).toBeGreaterThan(8);
+    await page.getByRole('button', { name: 'More settings' }).tap();
+    const settings = page.getByRole('dialog').getByText(/^Start from/);
+    const shownHeight = await settings.evaluate((label) => {
+      let least = Infinity;
+      for (let box = label.parentElement; box !== null; box = box.parentElement)
+        if (getComputedStyle(box).overflowY === 'auto') least = Math.min(least, box.clientHeight);
+      return least;
+    });
+    expect(shownHeight).toBeGreaterThan(200);
+  });
 });
