@@ -1,5 +1,6 @@
 /** The Radix implementation behind `Slider`. It is a separate file so that it can be loaded lazily. */
 import { Slider as Radix } from 'radix-ui';
+import { useRef } from 'react';
 import { useAllWords } from '../state/language.tsx';
 import styles from './Slider.module.css';
 
@@ -21,8 +22,16 @@ export interface SliderProps {
 export function SliderTrack({ label, format, ...slider }: SliderProps) {
   const words = useAllWords().forms;
   const names = slider.value.length === 1 ? [label] : [words.lowest(label), words.highest(label)];
+  // A press moves the handle at once. If the finger then scrolls, the browser cancels the press, and the handle goes back.
+  const beforePress = useRef(slider.value);
   return (
-    <Radix.Root className={styles.root} aria-label={label} {...slider}>
+    <Radix.Root
+      className={styles.root}
+      aria-label={label}
+      {...slider}
+      onPointerDown={() => (beforePress.current = slider.value)}
+      onPointerCancel={() => slider.onValueChange(beforePress.current)}
+    >
       <Radix.Track className={styles.track}>
         <Radix.Range className={styles.range} />
       </Radix.Track>
