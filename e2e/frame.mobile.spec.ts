@@ -96,6 +96,13 @@ for (const [width, height] of [
       await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
     });
 
+    test('the answer to a question comes into view', async ({ page }) => {
+      const playground = await Playground.openDefault(page);
+      await playground.elect();
+      await page.getByRole('button', { name: 'Why did S2 win?' }).tap();
+      await expect(playground.inspector.getByText(/^S2 won the election/)).toBeInViewport({ ratio: 1 });
+    });
+
     test('a lesson’s task shows its tools, and the actions for a tapped node', async ({ page }) => {
       const playground = await Playground.openDefault(page, './#lesson=figure-8&at=4');
       await expect(page.getByRole('toolbar').getByRole('button').first()).toBeInViewport({ ratio: 0.9 });
@@ -138,6 +145,27 @@ test('a swipe that starts on a menu’s button leaves the menu closed, and a tap
 
 test.describe('on a small phone’s side', { tag: '@full' }, () => {
   test.use({ viewport: { width: 750, height: 342 } });
+
+  test('a vertical swipe over a slider scrolls, and a sideways one changes its value', async ({ page }) => {
+    const playground = await Playground.openDefault(page);
+    await playground.find('latency', /^Network and disks/);
+    const handle = page.getByRole('dialog').getByRole('slider').nth(1);
+    const fingers = await Fingers.on(page);
+    const drag = async (offset: number, dx: number, dy: number) => {
+      const { x = NaN, y = NaN } = (await handle.boundingBox()) ?? {};
+      await fingers.drag({ x: x + offset, y: y + 10 }, dx, dy);
+      return y;
+    };
+    const value = async () => (await handle.getAttribute('aria-valuenow')) ?? '';
+    const first = await value();
+    await drag(10, 50, 0);
+    await expect(handle).not.toHaveAttribute('aria-valuenow', first);
+    await playground.idle();
+    const second = await value();
+    const y = await drag(80, 0, -50);
+    await expect.poll(async () => (await handle.boundingBox())?.y).toBeLessThan(y);
+    await expect(handle).toHaveAttribute('aria-valuenow', second);
+  });
 
   test('a task’s buttons stay in the text column', async ({ page }) => {
     const playground = await Playground.openDefault(page, './#lesson=figure-8&at=4');

@@ -21,6 +21,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { useShowsEverything } from '../../state/frameParts.ts';
 import { sendCommandAndNotify } from '../../state/clusterActions.ts';
 import { useInspectionWords } from '../../state/language.tsx';
+import { layoutStore } from '../../state/layoutStore.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { pointedNodeStateStore } from '../../state/pointedNodeState.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
@@ -128,6 +129,11 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const selection = useClusterState((state) => state.selection);
   const wanted = useUiState(({ chosenQuestion }) => (chosenQuestion?.about === selection ? chosenQuestion.question : null));
   const want = (question: string) => selectAndAskWhy(cluster, { kind: 'node', node: id }, question);
+  const answer = useRef<HTMLDivElement>(null);
+  // On a phone, the node's header and buttons fill the column, and would hide the answer that the user asked for.
+  useEffect(() => {
+    if (wanted !== null && layoutStore.getState().phone) answer.current?.scrollIntoView({ block: 'nearest' });
+  }, [wanted]);
   if (node === null || whys === null) return <MissingSelectionNotice kicker={labels.kicker} title={id} text={labels.gone} />;
   const why = whys.find((each) => whyQuestionKeyOf(each) === wanted) ?? whys[0];
   return (
@@ -138,7 +144,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
         meta={<NextTimer node={node} />}
         actions={<NodeActions node={node} />}
       />
-      <div className={inspectorStyles.block}>
+      <div ref={answer} className={inspectorStyles.block}>
         <ExplanationView why={why} />
         <OtherQuestions whys={whys.filter((each) => each !== why)} onAsk={want} />
       </div>
