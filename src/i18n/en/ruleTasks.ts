@@ -49,7 +49,7 @@ export const ruleExerciseTexts: Readonly<Record<ExerciseRuleName, RuleExerciseTe
     question: 'How many nodes are a majority?',
     section: '§5.2',
     text: 'A candidate needs a majority to lead, and an entry needs one to be committed. Any two majorities have to share a node. Return the smallest number that is enough.',
-    numbers: { voters: 'nodes that may vote, running or not' },
+    numbers: { voters: 'nodes that may vote, up or down' },
     situation: ({ voters }) => `The cluster has ${n(voters)} ${voters === 1 ? 'node' : 'nodes'}.`,
     hints: ['Try four nodes. Can two pairs each elect a leader?', 'It’s more than half, and a whole number. Math.floor rounds down.'],
     mistakes: { half: 'Half of the nodes aren’t a majority.', all: 'If every node has to agree, no node may fail.' },
