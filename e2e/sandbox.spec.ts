@@ -134,7 +134,8 @@ test('code in a shared link needs consent once, and again when embedded', { tag:
   await page.goto(`http://${course.host}/`);
   const embedded = page.getByTitle('run', { exact: true }).contentFrame();
   await expect(embedded.getByText('This run comes with code')).toBeVisible();
-  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
+  // The prompt must not take the focus. Ask the frame, because under WebKit's driver the host reports any frame as focused.
+  expect(await embedded.locator('body').evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   await embedded.getByRole('button', { name: 'Run it', exact: true }).click();
   await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });
