@@ -23,9 +23,13 @@ async function shown(playground: Playground) {
   };
 }
 
-/** Waits until the database has the run at its current event. A headless tab is never hidden, so only a timer saves it. */
-async function waitUntilSaved({ page, cluster }: Playground): Promise<void> {
-  const { event } = await cluster.now();
+/**
+ * Waits until the database has each tab's run at its current event, oldest run first. A headless tab is never hidden, so only a
+ * timer saves it.
+ */
+async function waitUntilSaved(...tabs: [Playground, ...Playground[]]): Promise<void> {
+  const [{ page }] = tabs;
+  const events = await Promise.all(tabs.map(async ({ cluster }) => (await cluster.now()).event));
   // The page remembers the run's id after it has created the database.
   await page.waitForFunction(() => localStorage.getItem('raft-playground.run'));
   const savedEvents = async () => {
@@ -36,7 +40,7 @@ async function waitUntilSaved({ page, cluster }: Playground): Promise<void> {
     open.result.close();
     return read.result.flatMap((text) => (typeof text === 'string' ? [(JSON.parse(text) as { run: SavedRun }).run.events] : []));
   };
-  await expect.poll(() => page.evaluate(savedEvents)).toEqual([event]);
+  await expect.poll(() => page.evaluate(savedEvents)).toEqual(events);
 }
 
 async function reload(playground: Playground): Promise<void> {
@@ -237,4 +241,25 @@ test('the notice about the restored run goes away when another page covers that 
   await reload(playground);
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
   await expect(playground.messages).toHaveText('');
+});
+
+test('over plain HTTP, a tab that was suspended doesn’t overwrite the run of a second tab', { tag: '@full' }, async ({ page, context }) => {
+  await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'locks'));
+  const playground = await Playground.open(page);
+  const leader = await playground.elect();
+  await waitUntilSaved(playground);
+
+  // A page runs no tasks while it shows an alert.
+  const opening = page.waitForEvent('dialog');
+  const resumed = page.evaluate(() => window.alert());
+  const alert = await opening;
+  const other = new Playground(await context.newPage());
+  await other.load();
+  await other.crash(leader);
+  await waitUntilSaved(other);
+
+  await alert.dismiss();
+  await resumed;
+  await playground.key('ArrowLeft');
+  await waitUntilSaved(other, playground);
 });

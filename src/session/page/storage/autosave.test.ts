@@ -218,6 +218,24 @@ it('a third tab doesn’t overwrite the second tab’s copy', async () => {
   expect(names()).toEqual(['1', '2', '3']);
 });
 
+it('both runs survive if a tab saves once more after another has taken its lock', async () => {
+  const [late, second] = [browser.tab(), browser.tab()];
+  await late.page.newRun(threeNodeSetup);
+  await pass(1000);
+  browser.claimed.clear();
+  await second.keeping.openLast(browser.last ?? '');
+  await second.page.first.command({ type: 'crash', node: 'S2' });
+  await pass(1000);
+  await late.page.first.command({ type: 'crash', node: 'S3' });
+  await pass(1000);
+  late.lockHandlers()?.onLost();
+  second.lockHandlers()?.onOverlap();
+  await pass(1000);
+  expect(names()).toEqual(['1', '2']);
+  const runs = [...browser.texts.values()].map((text) => (JSON.parse(text) as { run: SavedRun }).run);
+  expect(runs).toEqual([second.page.toSavedRun(), late.page.toSavedRun()]);
+});
+
 it('the run of a first visit isn’t saved until something happens', async () => {
   const { page } = browser.tab();
   await page.newRun(firstVisitSetup);

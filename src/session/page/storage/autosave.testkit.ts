@@ -4,7 +4,7 @@ import { createPlaygroundPage } from '../playgroundPage.ts';
 import { FakeBrowser } from '../fakeBrowser.testkit.ts';
 import { Autosaver, type AutosaverDependencies } from './autosave.ts';
 import type { SavedRunMetadata } from './savedRunRow.ts';
-import type { SavedRunNotification } from './tabCoordination.ts';
+import type { LockConflictHandlers, SavedRunNotification } from './tabCoordination.ts';
 import type { RunStorage } from './runStorage.ts';
 
 /** Fake browser storage, shared by all tabs. */
@@ -55,16 +55,18 @@ export class AutosaveBrowser {
     const tab = (this.#tabs += 1);
     let hide = (): void => undefined;
     let comeBack = (): void => undefined;
+    let conflict: LockConflictHandlers | undefined;
     const parts: AutosaverDependencies = {
       storage: this.storage,
       tabs: {
         publish: (news) => this.#hearing.filter((other) => other.tab !== tab).forEach(({ hear }) => hear(news)),
         subscribe: (hear) => this.#hearing.push({ tab, hear }),
       },
-      lockRun: (id) => {
+      lockRun: (id, handlers) => {
         if (this.claimed.has(id)) return Promise.resolve(null);
         this.claimed.add(id);
         own.add(id);
+        conflict = handlers;
         return Promise.resolve(() => this.claimed.delete(id));
       },
       rememberLastRun: (id) => (this.last = id),
@@ -77,6 +79,6 @@ export class AutosaveBrowser {
       hide();
       for (const id of own) this.claimed.delete(id);
     };
-    return { bench, page, keeping: new Autosaver(page, parts), close, comeBack: () => comeBack() };
+    return { bench, page, keeping: new Autosaver(page, parts), close, comeBack: () => comeBack(), lockHandlers: () => conflict };
   }
 }

@@ -163,9 +163,9 @@ export class Autosaver {
 
   /**
    * Finds and locks the row for the run that has just been opened. A run with the same contents reuses its row, unless another
-   * tab holds the lock.
+   * tab holds the lock. If another tab has taken `lostRow`, the run moves to a copy of it.
    */
-  async #acquireRow(): Promise<void> {
+  async #acquireRow(lostRow: SavedRunMetadata | null = null): Promise<void> {
     const generation = (this.#generation += 1);
     const run = this.#page.toSavedRun();
     this.#releaseLock();
@@ -190,11 +190,12 @@ export class Autosaver {
     // Until the first lookup has listed the saved runs, a copy can't be ruled out. That run came with the page, so a reload reopens it.
     this.#fallbackRow = generation === 1 ? null : fresh;
     const rows = await this.runs.refresh();
-    let row = rows.find((known) => known.contents === contents) ?? fresh;
-    let releaseLock = await this.#dependencies.lockRun(row.id);
+    const handlers = { onLost: () => void this.#acquireRow(this.#row), onOverlap: () => this.#scheduleSave() };
+    let row = lostRow ?? rows.find((known) => known.contents === contents) ?? fresh;
+    let releaseLock = lostRow === null ? await this.#dependencies.lockRun(row.id, handlers) : null;
     if (releaseLock === null) {
       row = { ...fresh, ...nextRunCopyName(rows, row), id: this.#newId() };
-      releaseLock = await this.#dependencies.lockRun(row.id);
+      releaseLock = await this.#dependencies.lockRun(row.id, handlers);
     }
     if (generation !== this.#generation) {
       releaseLock?.();

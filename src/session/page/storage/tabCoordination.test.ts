@@ -1,5 +1,5 @@
-import { afterEach, expect, it, vi } from 'vitest';
-import { lockSavedRun, tabBroadcast } from './tabCoordination.ts';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { type LockConflictHandlers, lockSavedRun, tabBroadcast } from './tabCoordination.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -14,13 +14,40 @@ it.each(['', '{"id":', 'null', '7'])('ignores the malformed notification %j, and
   expect(listener.mock.calls).toEqual([[valid]]);
 });
 
-it('without Web Locks, a run is locked until its holder releases it', async () => {
-  vi.stubGlobal('navigator', {});
-  const release = await lockSavedRun('a');
-  expect(await lockSavedRun('a')).toBeNull();
-  const other = lockSavedRun('b');
-  release?.();
-  const locks = await Promise.all([other, lockSavedRun('a')]);
-  expect(locks).not.toContain(null);
-  for (const unlock of locks) unlock?.();
+describe('without Web Locks', () => {
+  const unexpected = () => expect.unreachable('a lock conflict');
+  const lock = (id: string, handlers: Partial<LockConflictHandlers> = {}) =>
+    lockSavedRun(id, { onLost: unexpected, onOverlap: unexpected, ...handlers });
+  /** Ends the wait for an answer before any message can be delivered. */
+  const lockUnanswered: typeof lock = (id, handlers) => {
+    const locked = lock(id, handlers);
+    vi.runAllTimers();
+    return locked;
+  };
+  beforeEach(() => {
+    vi.stubGlobal('navigator', {});
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  });
+  afterEach(() => vi.useRealTimers());
+
+  it('a run is locked until its holder releases it', async () => {
+    const release = await lockUnanswered('a');
+    const releaseOther = await lockUnanswered('b');
+    expect(await lock('a')).toBeNull();
+    release?.();
+    const releaseAgain = await lockUnanswered('a');
+    expect(await lock('a')).toBeNull();
+    for (const unlock of [releaseOther, releaseAgain]) unlock?.();
+  });
+
+  it('a holder that answers too late loses the lock, and then the new holder is told', async () => {
+    const onLost = vi.fn();
+    await lockUnanswered('a', { onLost });
+    const onOverlap = vi.fn();
+    const release = await lockUnanswered('a', { onOverlap });
+    await new Promise((resolve) => onOverlap.mockImplementation(resolve));
+    expect(onLost).toHaveBeenCalledOnce();
+    expect(await lock('a')).toBeNull();
+    release?.();
+  });
 });

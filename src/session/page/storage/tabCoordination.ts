@@ -7,15 +7,26 @@ const LOCK_TIMEOUT_MS = 1000;
 /** How long another tab has to say that it holds a run. Nothing is saved meanwhile. */
 const ANSWER_TIMEOUT_MS = 300;
 
+/** What tabs say about a lock. The holder answers 'request' with 'held', and 'taken' with 'released'. */
+type LockMessage = 'request' | 'held' | 'taken' | 'released';
+
+/** Handles two tabs having held one lock, which can happen only over plain HTTP. */
+export interface LockConflictHandlers {
+  /** Another tab has taken the lock, because this one didn't answer in time. */
+  readonly onLost: () => void;
+  /** The previous holder has only now released the lock, so it may have overwritten this tab's save. */
+  readonly onOverlap: () => void;
+}
+
 /**
  * Locks a saved run, so that no other tab writes it until the lock is released or this tab closes. Resolves to the function that
  * releases it, or to null if another tab holds the lock.
  */
-export type SavedRunLocker = (id: string) => Promise<(() => void) | null>;
+export type SavedRunLocker = (id: string, handlers: LockConflictHandlers) => Promise<(() => void) | null>;
 
 /** Locks a saved run with the Web Locks API, or over plain HTTP, which lacks it, by asking the other tabs. */
-export const lockSavedRun: SavedRunLocker = (id) => {
-  if (!('locks' in navigator)) return lockByAsking(`raft-playground.run.${id}`);
+export const lockSavedRun: SavedRunLocker = (id, handlers) => {
+  if (!('locks' in navigator)) return lockByAsking(`raft-playground.run.${id}`, handlers);
   return new Promise((resolve) => {
     const held = navigator.locks.request(
       `raft-playground.run.${id}`,
@@ -26,22 +37,36 @@ export const lockSavedRun: SavedRunLocker = (id) => {
   });
 };
 
-/** Takes the lock unless its holder answers in time. A tab that has crashed can't answer, but neither can a suspended one. */
-function lockByAsking(name: string): ReturnType<SavedRunLocker> {
+/**
+ * Takes the lock unless its holder answers in time. A tab that has crashed can't answer, but neither can a suspended one, which
+ * learns of its loss when it resumes.
+ */
+function lockByAsking(name: string, { onLost, onOverlap }: LockConflictHandlers): ReturnType<SavedRunLocker> {
   const channel = new BroadcastChannel(name);
+  const send = (message: LockMessage): void => channel.postMessage(message);
   let isHeld = false;
   return new Promise((resolve) => {
-    channel.addEventListener('message', ({ data: isHeldThere }) => {
-      if (isHeld === isHeldThere) return;
-      if (isHeld) return channel.postMessage(isHeld);
-      channel.close();
-      resolve(null);
-    });
-    channel.postMessage(isHeld);
-    setTimeout(() => {
+    const timer = setTimeout(() => {
       isHeld = true;
+      send('taken');
       resolve(() => channel.close());
     }, ANSWER_TIMEOUT_MS);
+    channel.addEventListener('message', ({ data }: MessageEvent<LockMessage>) => {
+      if (isHeld) {
+        if (data === 'request') send('held');
+        if (data === 'released') onOverlap();
+        if (data === 'taken') {
+          send('released');
+          channel.close();
+          onLost();
+        }
+      } else if (data === 'held' || data === 'taken') {
+        clearTimeout(timer);
+        channel.close();
+        resolve(null);
+      }
+    });
+    send('request');
   });
 }
 
