@@ -136,6 +136,11 @@ test('code in a shared link needs consent once, and again when embedded', { tag:
   await expect(embedded.getByText('This run comes with code')).toBeVisible();
   // The prompt must not take the focus. Ask the frame, because under WebKit's driver the host reports any frame as focused.
   expect(await embedded.locator('body').evaluate(() => document.activeElement?.tagName)).toBe('BODY');
+
+  // Whoever declines can still take the run to the full page, which asks again.
+  await embedded.getByRole('button', { name: 'Don’t run it' }).click();
+  await expect(embedded.getByRole('link')).toHaveAttribute('href', `${baseURL}${link}`);
+  await page.reload();
   await embedded.getByRole('button', { name: 'Run it', exact: true }).click();
   await expect(embedded.getByTestId(`node-${leader}`)).toHaveAccessibleName(/leader/);
 });

@@ -50,8 +50,9 @@ function OpenLink() {
 
 function fullPageUrl(page: PageController): string {
   const whole = location.origin + location.pathname;
+  // If the run wasn't opened here, for example because its code was declined, the full page may still open it.
   return page.toSavedRun() === null
-    ? whole
+    ? whole + location.hash
     : whole + shareUrlHashOf(page, { branches: true, moment: true, view: currentShortUrlHash(page) === null });
 }
 
