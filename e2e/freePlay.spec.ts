@@ -256,7 +256,7 @@ test('the actions in Find work without Show everything', { tag: '@full' }, async
     partition: dialog('Partition'),
     addClient: dialog(/client/i),
     newRun: dialog('New run'),
-    changeRun: dialog('New run').getByRole('textbox', { name: 'Seed' }),
+    changeRun: dialog('Settings of this run').getByRole('textbox', { name: 'Seed' }),
     compare: dialog(/Compare/),
     share: dialog('Share'),
     clip: dialog('Clip for slides'),

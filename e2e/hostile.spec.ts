@@ -128,10 +128,11 @@ test(
     // The dialog remembers the last settings, and its collapsed section counts the changed ones.
     await playground.newRun({ seed: 77 });
     await playground.chooseFromMore('Settings of this run');
-    await expect(dialog.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' })).toBeChecked();
-    await expect(dialog.getByRole('textbox', { name: 'Seed' })).toHaveValue('77');
+    const settings = page.getByRole('dialog', { name: 'Settings of this run' });
+    await expect(settings.getByRole('radiogroup', { name: 'Nodes' }).getByRole('radio', { name: '4' })).toBeChecked();
+    await expect(settings.getByRole('textbox', { name: 'Seed' })).toHaveValue('77');
     await page.keyboard.press('Escape');
-    await expect(dialog).toBeHidden();
+    await expect(settings).toBeHidden();
     await playground.key('n');
     await expect(dialog).toContainText('1 changed');
   },

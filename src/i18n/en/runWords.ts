@@ -11,12 +11,12 @@ import { formatFailureReason, describeRequestRefusal } from './refusals.ts';
 
 export const newRunWords = {
   title: 'New run',
+  settingsTitle: 'Settings of this run',
   howMany: 'How many nodes?',
   gives: describeFaultTolerance,
   more: 'More settings',
   changed: (settings: number) => `${settings} changed`,
   stays: 'Your current run stays in the Library, under Recent.',
-  /** Shown in place of the logs until they have an entry. */
   start: 'Start',
   apply: 'Apply',
   notValid: 'Some fields aren’t valid yet.',

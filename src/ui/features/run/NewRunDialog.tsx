@@ -183,7 +183,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
   const broken = checked.errors.length;
   const changed = countChangedSettings(form);
   return (
-    <TopBarPopover anchor="newRun" title={run.title} width={392} onClose={onClose}>
+    <TopBarPopover anchor="newRun" title={basis === 'present' ? run.settingsTitle : run.title} width={392} onClose={onClose}>
       <form className={styles.form} onSubmit={start} noValidate>
         <div className={styles.head}>
           <h2>{run.howMany}</h2>
