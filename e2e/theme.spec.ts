@@ -116,6 +116,14 @@ test('in high-contrast mode, the Theme menu says why it offers no other theme', 
   await expect(dark).toBeEnabled();
 });
 
+test('in high-contrast mode, Find says why it doesn’t change the theme', { tag: '@full' }, async ({ page }) => {
+  await page.emulateMedia({ forcedColors: 'active' });
+  await Playground.openDefault(page);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('dark theme');
+  await expect(page.getByRole('option').first()).toContainText('no effect while high-contrast mode is on');
+});
+
 test('a new term keeps the styles that a browser extension has added', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page);
   await page.evaluate(() => {

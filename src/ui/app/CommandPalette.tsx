@@ -10,6 +10,7 @@ import { Kbd } from '../components/Button.tsx';
 import { GlossaryDefinition } from '../components/GlossaryDefinition.tsx';
 import explainedStyles from '../components/Explained.module.css';
 import { loadWords, useAllWords, useLazyDialogWords } from '../state/language.tsx';
+import { useMediaQuery } from '../state/layoutStore.ts';
 import { uiStore } from '../state/uiStore.ts';
 import {
   type GlossaryTermId,
@@ -37,7 +38,8 @@ function usePaletteItems(query: string, explain: (word: GlossaryTermId) => void)
   const asked = useLazyDialogWords();
   const allWords = useAllWords();
   const pageTools = useActionContext();
-  const [tools] = useState(() => ({ ...pageTools, words: allWords, asked }));
+  const isHighContrast = useMediaQuery('(forced-colors: active)');
+  const [tools] = useState(() => ({ ...pageTools, words: allWords, asked, isHighContrast }));
   const [frame] = useState(() => tools.cluster.store.getState().frame);
   const [listed] = useState(() => defaultPaletteItems(tools));
   const [library, setLibrary] = useState<readonly PaletteItem[] | null>(null);

@@ -72,6 +72,7 @@ export interface PaletteItem {
 export interface PaletteContext extends PageActionContext {
   readonly words: CoreUiWords;
   readonly asked: LazyDialogWords;
+  readonly isHighContrast: boolean;
 }
 
 export interface PaletteItemGroup {
@@ -171,9 +172,12 @@ export function toSearchablePaletteItem(item: PaletteItem): PaletteItem & Search
 
 function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
   const { names, groups } = tools.asked.actions;
+  const { label, detail } = tools.asked.find.split(names[action.id]);
+  const isOverridden = tools.isHighContrast && ['themeLight', 'themeDark'].includes(action.id);
   return {
     id: action.id,
-    ...tools.asked.find.split(names[action.id]),
+    label,
+    detail: isOverridden ? tools.asked.find.themeOverridden(detail) : detail,
     also: [`${action.id} ${groups[action.group]}`],
     run: () => action.run(tools, ''),
     ...(action.keys.length === 0 ? {} : { printedKeys: shortcutLabel(action) }),
