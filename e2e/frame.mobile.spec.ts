@@ -199,3 +199,30 @@ test.describe('on a small phone’s side', { tag: '@full' }, () => {
     expect(shownHeight).toBeGreaterThan(200);
   });
 });
+
+test('a definition opens on the first tap, stays when it is touched, and closes on a tap outside', { tag: '@full' }, async ({ page }) => {
+  await page.clock.install();
+  await Playground.openDefault(page, './#lesson=a-write');
+  await page.locator('[data-glossary]').first().tap();
+  const definition = page.getByRole('dialog');
+  await definition.tap();
+  await page.clock.runFor(1000);
+  await expect(definition).toBeVisible();
+  await page.touchscreen.tap(5, 100);
+  await expect(definition).toBeHidden();
+});
+
+// Safari on iOS zooms in on a field whose font is smaller than 16 px.
+test('the request form’s fields have 16 px text, and stay in view', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 553 });
+  await (await Playground.openDefault(page)).elect();
+  await page.getByRole('button', { name: 'Write something else' }).tap();
+  const form = page.locator('[data-region=client]');
+  for (const operation of ['append', 'read', 'cas']) {
+    await form.locator('[data-operation]').selectOption(operation);
+    for (const field of await form.locator('select, input').all()) {
+      await expect(field).toHaveCSS('font-size', '16px');
+      await expect(field).toBeInViewport({ ratio: 1 });
+    }
+  }
+});

@@ -99,3 +99,15 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(bar).toBeVisible();
   });
 });
+
+test('a definition stays open on a click after a hover, and opens on Tab after a click', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.open(page);
+  const words = playground.facts.locator('[data-glossary]');
+  await words.first().hover();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await words.first().click();
+  expect(await words.first().getAttribute('aria-expanded')).toBe('true');
+  await page.keyboard.press('Tab');
+  await expect(words.nth(1)).toHaveAttribute('aria-expanded', 'true');
+  await expect(words.first()).toHaveAttribute('aria-expanded', 'false');
+});

@@ -1,6 +1,6 @@
 // Shows glossary definitions for Raft words such as "term" or "commit index" in a popover, and finds those words in running text.
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type PointerEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { LazyDialogWords } from '../../i18n/catalogue.ts';
 import { wasFocusedByKeyboard } from '../state/focus.ts';
 import { useLazyDialogWords } from '../state/language.tsx';
@@ -32,11 +32,17 @@ interface GlossaryWordProps {
 export function GlossaryWord({ entry, currentValue = null, inText = false, children }: GlossaryWordProps) {
   const [open, setOpen] = useState(false);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const isHovered = useRef(false);
   useEffect(() => () => clearTimeout(timer.current), []);
-  const setOpenAfter = (next: boolean, ms: number) => () => {
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => setOpen(next), ms);
-  };
+  // A finger also enters and leaves, with every tap.
+  const onHover =
+    (next: boolean, ms: number) =>
+    ({ pointerType }: PointerEvent) => {
+      if (pointerType !== 'mouse') return;
+      isHovered.current = next;
+      clearTimeout(timer.current);
+      timer.current = setTimeout(() => setOpen(next), ms);
+    };
   const setOpenNow = (next: boolean) => {
     clearTimeout(timer.current);
     setOpen(next);
@@ -58,23 +64,23 @@ export function GlossaryWord({ entry, currentValue = null, inText = false, child
           data-glossary
           data-in-text={inText || undefined}
           tabIndex={inText ? -1 : 0}
-          onPointerEnter={({ pointerType }) => {
-            if (pointerType === 'mouse') setOpenAfter(true, HOVER_MS)();
-          }}
-          onPointerLeave={({ pointerType }) => {
-            if (pointerType === 'mouse') setOpenAfter(false, LEAVE_MS)();
-          }}
+          onPointerEnter={onHover(true, HOVER_MS)}
+          onPointerLeave={onHover(false, LEAVE_MS)}
+          // The hover before a click may already have opened the definition, which the click would then close.
+          onClick={(event) => open && isHovered.current && event.preventDefault()}
           onFocus={({ currentTarget }) => {
             if (wasFocusedByKeyboard(currentTarget)) setOpenNow(true);
           }}
-          onBlur={() => setOpenNow(false)}
+          onBlur={({ relatedTarget }) => {
+            if (!relatedTarget?.closest(`.${styles.surface}`)) setOpenNow(false);
+          }}
         >
           {children}
         </button>
       }
     >
       <LazyBoundary>
-        <div className={styles.meaning} onPointerEnter={() => clearTimeout(timer.current)} onPointerLeave={setOpenAfter(false, LEAVE_MS)}>
+        <div className={styles.meaning} onPointerEnter={() => clearTimeout(timer.current)} onPointerLeave={onHover(false, LEAVE_MS)}>
           <GlossaryDefinition what={entry} now={currentValue} />
         </div>
       </LazyBoundary>

@@ -28,11 +28,11 @@ let isFocusingWithoutRing = false;
 /** Starts tracking and restoring the focus. Returns a function that stops it. */
 export function watchFocus(): () => void {
   const stop = new AbortController();
-  document.addEventListener('focusin', ({ target }) => onFocusIn(target), { signal: stop.signal });
   document.addEventListener('focusout', ({ target, relatedTarget }) => relatedTarget === null && onFocusOut(target), {
     signal: stop.signal,
   });
-  // This must run before React's handlers of the same event.
+  // These two listeners must run before React's handlers of the same events.
+  document.addEventListener('focusin', ({ target }) => onFocusIn(target), { signal: stop.signal, capture: true });
   document.addEventListener('focusout', onFocusMove, { signal: stop.signal, capture: true });
   const observer = new MutationObserver(restore);
   observer.observe(document.body, { childList: true, subtree: true });
