@@ -111,3 +111,10 @@ test('a definition stays open on a click after a hover, and opens on Tab after a
   await expect(words.nth(1)).toHaveAttribute('aria-expanded', 'true');
   await expect(words.first()).toHaveAttribute('aria-expanded', 'false');
 });
+
+test('the first definition of a visit opens where it fits', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  await playground.elect();
+  await page.getByRole('button', { name: 'majority', exact: true }).click();
+  await expect(page.getByRole('dialog').getByText('§5.2')).toBeInViewport({ ratio: 1 });
+});

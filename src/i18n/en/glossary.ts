@@ -44,7 +44,6 @@ const terms = {
     name: 'majority',
     sentence: 'More than half of the voters. Any two majorities share a node, so the next majority always hears what the last one decided.',
     sections: ['P5.2'],
-    where: 'Over the logs.',
     forms: ['majority', 'majorities'],
   },
   follower: {
