@@ -30,6 +30,14 @@ test('a task from this run, done on a phone, comes back as a link and is graded'
   const form = page.getByRole('form', { name: 'Task' });
   await form.getByRole('textbox', { name: 'title' }).fill('Another leader');
   const add = form.getByRole('combobox', { name: 'Add a goal' });
+  for (const key of ['ArrowDown', 'End', 's']) {
+    await add.press(key);
+    await expect(form.getByRole('button', { name: /^Remove: / })).toHaveCount(0);
+    await expect(form.locator('select:open')).toBeVisible();
+    await page.keyboard.press('Escape');
+  }
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await form.getByRole('button', { name: /^Remove: / }).click();
   await add.selectOption({ label: 'one node is leader' });
   await expect(form.getByRole('status')).toHaveText(/already reached at the start/);
   await add.selectOption({ label: `${leader} is down` });

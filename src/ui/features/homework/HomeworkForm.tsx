@@ -1,7 +1,7 @@
 // Renders the form in which a teacher creates a homework task.
 
 import { Check, X } from 'lucide-react';
-import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
@@ -185,6 +185,7 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
         <select
           aria-label={words.add}
           value=""
+          onKeyDown={openListOnKey}
           onChange={({ target }) => {
             const goal = all[Number(target.value)];
             if (target.value !== '' && goal !== undefined) updateTaskDraft({ goals: [...goals, goal] });
@@ -197,6 +198,15 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
       )}
     </div>
   );
+}
+
+/** Opens a select's list on the keys that would otherwise choose an option unseen. */
+function openListOnKey(event: KeyboardEvent<HTMLSelectElement>): void {
+  if (event.ctrlKey || event.metaKey || event.altKey || !/^(Arrow.+|Page.+|Home|End|\S)$/.test(event.key)) return;
+  // Safari lacks `showPicker`, and it throws in a frame on another site.
+  if (!('showPicker' in HTMLSelectElement.prototype) || window.top !== window) return;
+  event.preventDefault();
+  event.currentTarget.showPicker();
 }
 
 function AllowedActionsField({ draft: { allowed } }: { draft: TaskDraft }) {
