@@ -225,4 +225,11 @@ test('the request form’s fields have 16 px text, and stay in view', { tag: '@f
       await expect(field).toBeInViewport({ ratio: 1 });
     }
   }
+  await form.locator('[data-operation]').selectOption('read');
+  const cutOffWidth = await form.locator('[data-mode]').evaluate((select) => {
+    const width = select.clientWidth;
+    select.style.minWidth = 'max-content';
+    return select.clientWidth - width;
+  });
+  expect(cutOffWidth).toBe(0);
 });
