@@ -40,6 +40,17 @@ describe('without Web Locks', () => {
     for (const unlock of [releaseOther, releaseAgain]) unlock?.();
   });
 
+  it('of two tabs that ask together, only the one whose wait ends first gets the lock', async () => {
+    const first = lock('a');
+    vi.advanceTimersByTime(1);
+    const second = lock('a');
+    vi.advanceTimersToNextTimer();
+    // Release the lock before the request arrives, so that it gets no answer.
+    (await first)?.();
+    expect(await second).toBeNull();
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
   it('a holder that answers too late loses the lock, and then the new holder is told', async () => {
     const onLost = vi.fn();
     await lockUnanswered('a', { onLost });
