@@ -214,7 +214,7 @@ test('a definition opens on the first tap, stays when it is touched, and closes 
 
 // Safari on iOS zooms in on a field whose font is smaller than 16 px.
 test('the request form’s fields have 16 px text, and stay in view', { tag: '@full' }, async ({ page }) => {
-  await page.setViewportSize({ width: 375, height: 553 });
+  await page.setViewportSize({ width: 360, height: 553 });
   await (await Playground.openDefault(page)).elect();
   await page.getByRole('button', { name: 'Write something else' }).tap();
   const form = page.locator('[data-region=client]');
@@ -226,6 +226,7 @@ test('the request form’s fields have 16 px text, and stay in view', { tag: '@f
     }
   }
   await form.locator('[data-operation]').selectOption('read');
+  await expect(form.getByText('nothing sent yet')).toBeInViewport({ ratio: 1 });
   const cutOffWidth = await form.locator('[data-mode]').evaluate((select) => {
     const width = select.clientWidth;
     select.style.minWidth = 'max-content';
