@@ -34,7 +34,7 @@ export function GlossaryWord({ entry, currentValue = null, inText = false, child
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const isHovered = useRef(false);
   useEffect(() => () => clearTimeout(timer.current), []);
-  // A finger also enters and leaves, with every tap.
+  // Only a mouse hovers. A tap also fires pointerleave, which would close the definition.
   const onHover =
     (next: boolean, ms: number) =>
     ({ pointerType }: PointerEvent) => {
