@@ -5,6 +5,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
 import { chunksPlugin } from './tools/chunks.mjs';
 import { containerQueriesInRem } from './tools/containerQueries.mjs';
+import { hoverBackgroundsNeedMouse } from './tools/hoverBackgrounds.mjs';
 import { contentPolicyPlugin } from './tools/contentPolicy.mjs';
 import {
   embedExamplePlugin,
@@ -36,7 +37,7 @@ export default defineConfig({
   css: {
     // A class name plus a hash of its file is unique. The default name would add the line number as well.
     modules: { generateScopedName: (name, _file, css) => `${name}_${createHash('md5').update(css).digest('hex').slice(0, 5)}` },
-    postcss: { plugins: [containerQueriesInRem] },
+    postcss: { plugins: [containerQueriesInRem, hoverBackgroundsNeedMouse] },
   },
   // Nested module workers: the engine worker starts one worker per node.
   worker: { format: 'es', rolldownOptions: { checks: { bundlerTimings: false } } },

@@ -22,6 +22,7 @@ const siteSources = [
   'docs/teach/quiz-answers.md',
   'tools/chunks.mjs',
   'tools/containerQueries.mjs',
+  'tools/hoverBackgrounds.mjs',
   'tools/contentPolicy.mjs',
   'tools/plainExports.mjs',
   'tools/sandbox.mjs',
