@@ -7,6 +7,7 @@ import { type ReactNode, useMemo } from 'react';
 import { preventAutoFocus } from '../state/focus.ts';
 import { useLayoutBreakpoint } from '../state/layoutStore.ts';
 import { Dialog } from './Dialog.tsx';
+import { focusPopup } from './popupFocus.ts';
 import styles from './AnchoredPopover.module.css';
 
 type AnchorName = 'newRun' | 'palette' | 'step';
@@ -52,11 +53,7 @@ export function AnchoredPopover({
           className={`${styles.surface} ${className}`}
           sideOffset={coversButton ? -1 : 8}
           collisionPadding={8}
-          onOpenAutoFocus={(event) => {
-            // Focus the popover itself, so that no control looks selected. A control with autoFocus already has the focus.
-            event.preventDefault();
-            if (modal && event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
-          }}
+          onOpenAutoFocus={modal ? focusPopup : preventAutoFocus}
           onCloseAutoFocus={preventAutoFocus}
           {...content}
         />

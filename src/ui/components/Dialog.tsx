@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useWords } from '../state/language.tsx';
 import { preventAutoFocus } from '../state/focus.ts';
 import { IconButton } from './Controls.tsx';
+import { focusPopup } from './popupFocus.ts';
 import styles from './Dialog.module.css';
 
 export interface DialogProps {
@@ -48,11 +49,7 @@ export function Dialog({ title, detail, onClose, children, footer, width = 520, 
           className={`${styles.surface} scaled`}
           data-over={over === undefined ? undefined : over === 'page' ? 'page' : 'part'}
           style={over === undefined ? { maxWidth: width } : over === 'page' ? undefined : { ...over }}
-          onOpenAutoFocus={(event) => {
-            // Focus the dialog itself, so that no button looks selected. A field with autoFocus already has the focus.
-            event.preventDefault();
-            if (event.currentTarget instanceof HTMLElement) event.currentTarget.focus();
-          }}
+          onOpenAutoFocus={focusPopup}
           onCloseAutoFocus={preventAutoFocus}
           {...(detail === undefined ? { 'aria-describedby': undefined } : {})}
         >

@@ -9,6 +9,7 @@ import type { Point } from '../viz/geometry.ts';
 import { useCommandForbiddenReason } from './forbiddenCommands.ts';
 import type { ContextMenuProps, MenuEntry, MenuProps } from './menuEntry.ts';
 import styles from './OverlayParts.module.css';
+import { focusPopup } from './popupFocus.ts';
 import popoverStyles from './Popover.module.css';
 
 /** Renders one menu entry. `ticks` reserves a column for check marks, and is set if any entry of the menu can be checked. */
@@ -152,7 +153,7 @@ export function PopoverImpl(props: PopoverProps & { defaultOpen: boolean }) {
           sideOffset={6}
           collisionPadding={8}
           onCloseAutoFocus={preventAutoFocus}
-          {...(leavesFocus ? { onOpenAutoFocus: preventAutoFocus } : {})}
+          onOpenAutoFocus={leavesFocus ? preventAutoFocus : focusPopup}
         >
           {children}
         </Radix.Content>

@@ -311,6 +311,8 @@ function SessionField({ client, reads, onChange }: { client: ClientId; reads: bo
         {words.name}
         <input
           className={styles.field}
+          autoFocus
+          onFocus={({ target }) => target.select()}
           value={client}
           maxLength={NODE_ID_MAX}
           placeholder={words.none}
