@@ -316,3 +316,29 @@ test('the More menu adds a node and opens the members', { tag: '@full' }, async 
   await playground.chooseFromMore('Members…');
   await expect(page.getByRole('dialog')).toContainText('S6');
 });
+
+test('an action in a paused run says that it waits for Play', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  const hint = page.getByText(narrationWords.paused);
+  await playground.elect();
+  await expect(hint).toBeHidden();
+  await playground.takeSuggestedAction('Write x = apple');
+  await expect(hint).toBeInViewport();
+  await playground.cluster.agreement();
+  await expect(hint).toBeHidden();
+  await playground.takeSuggestedAction('Crash S2');
+  await expect(hint).toBeInViewport();
+  // With every node down, playing would show nothing.
+  for (const id of ['S1', 'S3', 'S4', 'S5']) await playground.cluster.crash(id);
+  await playground.cluster.run(1000);
+  await playground.cluster.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
+  await expect(hint).toBeHidden();
+});
+
+test('a button under the mouse is highlighted', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page);
+  const help = page.getByRole('button', { name: 'Help' });
+  await expect(help).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
+  await help.hover();
+  await expect(help).not.toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
+});

@@ -262,3 +262,25 @@ test('the text gets the focus when a story or the recorder replaces the page', {
   await page.getByRole('button', { name: 'Stop recording' }).waitFor();
   await expect(focusedHeading).toBeVisible();
 });
+
+test('closing an answer returns the focus to its question', { tag: '@full' }, async ({ page }) => {
+  await (await FreePlayPage.open(page)).leader();
+  const question = page.getByRole('button', { name: 'Why did S2 win?' });
+  await question.press('Enter');
+  await expect(page.locator('[data-region=inspector]')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(question).toBeFocused();
+});
+
+test('Space doesn’t press the first button of a popover that has just opened', { tag: '@full' }, async ({ page }) => {
+  await (await FreePlayPage.open(page)).leader();
+  const speed = page.getByText('1/20 speed');
+  await speed.click();
+  const popover = page.getByRole('dialog');
+  await expect(popover).toBeFocused();
+  await page.keyboard.press('Space');
+  await popover.getByRole('slider').waitFor();
+  await page.keyboard.press('Tab');
+  await expect(popover.getByRole('slider')).toBeFocused();
+  await expect(speed).toBeVisible();
+});

@@ -18,6 +18,7 @@ export const narrationWords = {
   question,
   /** Announced to screen readers whenever the button that writes becomes usable. */
   canWrite: 'You can write now.',
+  paused: 'Paused. Press Play to continue.',
   writes: { label: 'Your writes', name: capitalizedName, state: writeState },
 };
 

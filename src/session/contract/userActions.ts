@@ -63,6 +63,7 @@ export interface TrackedCommand {
   /** The position of the command among the run's commands, counted from 1. */
   readonly number: number;
   readonly command: RunCommand;
+  readonly event: EventId;
   /** The node that had won the latest election, if it was still leading just before the command. */
   readonly leader: NodeId | null;
   /** The first node to be elected after the command. */

@@ -36,7 +36,7 @@ export function trackUserActions(
   // Stalls and the requests of automatic clients are command events too, but the simulation doesn't count them.
   if (command !== null && number > (latest?.number ?? 0)) {
     const behind = observed.filter((node) => committed !== null && !holds(node, committed, true)).map(({ id }) => id);
-    latest = { number, command, leader, successor: null, committed, behind, hadCuts: hasCuts };
+    latest = { number, command, event: event.id, leader, successor: null, committed, behind, hadCuts: hasCuts };
     hasCuts = simulation.conditions.cuts.length > 0;
     if (command.type === 'propose' && command.command !== null && event.refused === undefined) {
       const sent = { number, request: simulation.requests.length, to: command.to, command: command.command };

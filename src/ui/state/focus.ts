@@ -112,8 +112,11 @@ export function returnFocus(leaving?: Element): void {
   current = null;
   for (let last = focusHistory.at(-1); last !== undefined && last !== null; last = focusHistory.at(-1)) {
     const { byKey } = last;
-    // Focusing a tab selects it, so take the one that is selected now.
-    const element = last.element.closest('[role=tablist]')?.querySelector<HTMLElement>('[aria-selected=true]') ?? last.element;
+    // Focusing a tab selects it, so take the one that is selected now. An element with an ID may have been rendered anew.
+    const element =
+      last.element.closest('[role=tablist]')?.querySelector<HTMLElement>('[aria-selected=true]') ??
+      document.getElementById(last.element.id) ??
+      last.element;
     // Skip text fields that were focused by pointer: they would bring up a phone's keyboard and swallow the page's shortcuts.
     if (!leaving?.contains(element) && element.checkVisibility() && (byKey || !element.matches(FIELD_SELECTOR))) {
       if (byKey) element.focus({ preventScroll: true });

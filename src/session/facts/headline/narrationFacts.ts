@@ -50,6 +50,11 @@ export function narrationFacts(frame: Frame): NarrationFacts {
   };
 }
 
+/** Returns whether nothing has happened since the user's latest action, although something would if time passed. */
+export function isLatestEventUserAction(frame: Frame): boolean {
+  return frame.userActions?.latest?.event === frame.endEvents && frame.nextEventAt !== null;
+}
+
 /** Returns whether the latest write was undecided when the user last acted, or was the last action before the network healed. */
 function isLatestWriteCurrent({ userActions }: Frame): boolean {
   const write = userActions?.writes.at(-1);

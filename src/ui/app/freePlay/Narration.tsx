@@ -4,7 +4,7 @@
 import { Check, Clock, X } from 'lucide-react';
 import { memo, useId } from 'react';
 import { plainText, type RichText } from '../../../i18n/text.ts';
-import { type NarrationFacts, narrationFacts } from '../../../session/facts/headline/narrationFacts.ts';
+import { isLatestEventUserAction, type NarrationFacts, narrationFacts } from '../../../session/facts/headline/narrationFacts.ts';
 import { type WriteFate, writeFates } from '../../../session/facts/headline/writeFates.ts';
 import { suggestWhyQuestion } from '../../../session/facts/suggestions.ts';
 import { GlossaryText, GlossaryWord } from '../../components/GlossaryText.tsx';
@@ -86,6 +86,8 @@ function DetailText({ text }: { text: RichText }) {
 /** Suggests one question about the current state. If the last event violated a property, shows the violation instead. */
 const SuggestedQuestion = memo(function Question() {
   const playing = usePageState((state) => state.playing);
+  const { paused } = useNarrationWords();
+  const hasJustActed = useClusterState(({ frame }) => isLatestEventUserAction(frame));
   if (useClusterState(violationAtPlayhead) !== null) {
     return (
       <div className={styles.broken}>
@@ -95,6 +97,7 @@ const SuggestedQuestion = memo(function Question() {
   }
   return (
     <div className={styles.questions}>
+      {!playing && hasJustActed && <p className={styles.paused}>{paused}</p>}
       <QuestionButton />
       {playing && <SkipIdleTimeButton />}
     </div>
@@ -119,7 +122,8 @@ function QuestionButton() {
     selectAndAskWhy(cluster, question.about, question.kind);
   };
   return (
-    <button type="button" className={styles.ask} onClick={ask}>
+    // The ID lets the focus return to the question when its answer is closed.
+    <button id="suggested-question" type="button" className={styles.ask} onClick={ask}>
       {text}
     </button>
   );
