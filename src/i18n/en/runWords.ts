@@ -17,6 +17,7 @@ export const newRunWords = {
   more: 'More settings',
   changed: (settings: number) => `${settings} changed`,
   stays: 'Your current run stays in the Library, under Recent.',
+  startsNewRun: 'Start begins a new run with these settings.',
   start: 'Start',
   apply: 'Apply',
   notValid: 'Some fields aren’t valid yet.',

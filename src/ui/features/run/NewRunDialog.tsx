@@ -201,6 +201,7 @@ export function NewRunDialog({ onClose, basis }: { onClose: () => void; basis?: 
             {changed > 0 && <span>{run.changed(changed)}</span>}
           </div>
           {broken > 0 && <p className={styles.broken}>{run.broken(broken)}</p>}
+          {basis === 'present' && !editsRecording && <p className={styles.stays}>{run.startsNewRun}</p>}
           {stays && !editsRecording && !more && <p className={styles.stays}>{run.stays}</p>}
         </div>
         {more && (
