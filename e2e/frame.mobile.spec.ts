@@ -234,3 +234,32 @@ test('the request form’s fields have 16 px text, and stay in view', { tag: '@f
   });
   expect(cutOffWidth).toBe(0);
 });
+
+test('a tapped button doesn’t stay highlighted', { tag: '@full' }, async ({ page }) => {
+  await (await Playground.openDefault(page)).elect();
+  await page.addStyleTag({ content: 'button { transition: none !important }' });
+  const write = page.getByRole('button', { name: /^Write x/ });
+  const background = await write.evaluate((button) => getComputedStyle(button).backgroundColor);
+  await write.tap();
+  await expect(write.and(page.locator(':hover'))).toHaveCSS('background-color', background);
+});
+
+test('the fuzzer’s start button is in view, and doesn’t cover a focused field', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.openDefault(page);
+  await playground.elect();
+  await playground.chooseFromMore('Fuzz test');
+  const panel = page.getByTestId('hunt');
+  const start = panel.getByRole('button').last();
+  await expect(start).toBeInViewport({ ratio: 1 });
+  for (const field of await panel.getByRole('checkbox').all()) {
+    await field.focus();
+    expect((await field.boundingBox())?.y).toBeLessThan(((await start.boundingBox())?.y ?? 0) - 16);
+  }
+});
+
+test('a tablet shows the whole speed', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 768, height: 954 });
+  await (await Playground.openDefault(page)).elect();
+  expect(await page.getByText('1/20 speed').evaluate((button) => button.scrollWidth - button.clientWidth)).toBe(0);
+});

@@ -116,7 +116,7 @@ function FuzzTestForm() {
           );
         })}
       </fieldset>
-      <div>
+      <div className={styles.start}>
         <Button look="strong" onClick={() => void startFuzzTest(choice, setup)}>
           {words.start}
         </Button>
