@@ -26,6 +26,8 @@ export class StepWriter {
   readonly #names: NodeNames;
   readonly #document: ScenarioDocument;
   readonly #budget = new EventBudget();
+  /** In manual mode, the time that the next action has to name, because no step makes time pass. */
+  #nextTime: Pick<StepDocument, 'at'> = {};
 
   constructor(document: ScenarioDocument, world: SteppableSimulation, names: NodeNames) {
     this.#document = document;
@@ -36,7 +38,12 @@ export class StepWriter {
   /** Lets time pass. With `rounds`, the duration is the roundest one that leads to the same events. */
   *waitUntil(time: VirtualMs, rounds: boolean): ResumableScenarioStep {
     const { simulation, runOne } = this.#world;
-    if (simulation.setup.network.mode === 'manual' || time <= simulation.now) return;
+    if (time <= simulation.now) return;
+    if (simulation.setup.network.mode === 'manual') {
+      simulation.advanceManualTime(time);
+      this.#nextTime = { at: simulation.now };
+      return;
+    }
     let goal = this.#findUnmetGoal();
     let start = simulation.now;
     while ((simulation.nextEventAt() ?? Infinity) <= time && runOne(time)) {
@@ -59,7 +66,8 @@ export class StepWriter {
   *act(command: RunCommand): ResumableScenarioStep {
     const { simulation } = this.#world;
     const step = this.#toStep(command);
-    this.steps.push(this.#choosesByRole(command) ? this.#withReferences(step, command) : step);
+    this.steps.push({ ...(this.#choosesByRole(command) ? this.#withReferences(step, command) : step), ...this.#nextTime });
+    this.#nextTime = {};
     yield* applyScenarioCommand(this.#world, command, this.#budget);
     const before = simulation.eventCount;
     yield* runDueEvents(this.#world, this.#budget);

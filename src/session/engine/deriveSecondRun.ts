@@ -4,10 +4,10 @@
  */
 import { startSameThreadRun, runOneEvent } from '../../hosts/inline/sameThreadHost.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
-import type { EventId } from '../../trace/ids.ts';
+import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { RunSetup } from '../../trace/run.ts';
 import type { CommandResultIds } from '../contract/engineProtocol.ts';
-import type { RunSimulatedSoFar, SecondClusterRefusedCommand } from '../contract/comparison.ts';
+import type { RunIndependentPosition, RunSimulatedSoFar, SecondClusterRefusedCommand } from '../contract/comparison.ts';
 import { translateCommandBetweenRuns } from '../contract/translateCommand.ts';
 import type { CancellableWork } from './cancellableWork.ts';
 import { predictCommandResultIds } from './prepareRun.ts';
@@ -47,9 +47,7 @@ export async function deriveComparisonRun(
   const results: (CommandResultIds | null)[] = ownOfFirst.map(() => null);
   for (const [index, { time, afterEvents, command }] of run.commands.entries()) {
     if (index < ownOfFirst.length) continue;
-    while (first.simulation.eventCount < afterEvents && (await first.runOne(Infinity)));
-    if (first.simulation.now < time) await first.runOne(time);
-    const moment = { ...currentMoment(first), commands: commandsDue() };
+    const moment = { ...(await replayUntil(first, afterEvents, time)), commands: commandsDue() };
     await advanceToMoment(second, moment, []);
     const translated = translateCommandBetweenRuns(command, first.simulation.inFlight(), second.simulation.inFlight());
     const reason = 'refused' in translated ? translated.refused : second.simulation.checkCommand(translated.command);
@@ -73,6 +71,15 @@ export function createSteppableRun(setup: RunSetup, work: CancellableWork, comma
     return runOneEvent(simulation, host, until);
   };
   return { simulation, tally, runOne: one };
+}
+
+/** Replays a run to a position that was recorded in it, and returns that position in a form that applies to other runs. */
+export async function replayUntil(run: SteppableRun, events: EventId, time: VirtualMs): Promise<RunIndependentPosition> {
+  const { simulation } = run;
+  while (simulation.eventCount < events && (await run.runOne(Infinity)));
+  if (simulation.setup.network.mode === 'manual') simulation.advanceManualTime(time);
+  else if (simulation.now < time) await run.runOne(time);
+  return currentMoment(run);
 }
 
 async function applyCommand({ simulation, runOne: one }: SteppableRun, command: RecordedCommand['command']): Promise<void> {

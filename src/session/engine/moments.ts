@@ -56,4 +56,6 @@ export async function advanceToMoment(
   const wanted = moment.events ?? Infinity;
   while (dueAt() === moment.time && !commandIsNext() && tally.eventsInInstant(moment.time) < wanted && (await runOne(moment.time)));
   simulation.waitUntil(moment.time);
+  // Time doesn't pass by itself in manual mode, but a scenario's steps may have moved the other run's clock.
+  if (simulation.setup.network.mode === 'manual' && dueAt() >= moment.time) simulation.advanceManualTime(moment.time);
 }

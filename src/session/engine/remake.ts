@@ -20,13 +20,13 @@ import type { RunIndependentPosition } from '../contract/comparison.ts';
 import type { BranchReplayPlan, CommandReplayPlan } from '../contract/pageCode.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { findSelfDeclaredLeadership } from '../../trace/whoLeads.ts';
-import { createSteppableRun } from './deriveSecondRun.ts';
+import { createSteppableRun, replayUntil } from './deriveSecondRun.ts';
 import type { Engine } from './engine.ts';
 import { WorkCancelledError, type CancellableWork, RequestRefusedError } from './cancellableWork.ts';
 import { BranchHistory } from './history.ts';
 import { leaderDetectionInputOf } from '../../simulation/leadershipInput.ts';
 import { startRecordedRun } from './prepareRun.ts';
-import { currentMoment, type SteppableRun, advanceToMoment } from './moments.ts';
+import { type SteppableRun, advanceToMoment } from './moments.ts';
 import { simulationProgress } from './replay.ts';
 
 type RemakeRequest = Extract<EngineRequest, { op: 'remake' }>;
@@ -68,20 +68,15 @@ async function planBranch(
 ): Promise<BranchReplayPlan> {
   const steppable = createSteppableRun(setup, work);
   const { simulation } = steppable;
-  const goTo = async (events: number, time: number): Promise<RunIndependentPosition> => {
-    while (simulation.eventCount < events && (await steppable.runOne(Infinity)));
-    if (simulation.now < time) await steppable.runOne(time);
-    return currentMoment(steppable);
-  };
   const planned: CommandReplayPlan[] = [];
   let branchPoint: RunIndependentPosition | null = null;
   const goToBranchPoint = async (): Promise<RunIndependentPosition> => ({
-    ...(await goTo(partedAfter, partedAt)),
+    ...(await replayUntil(steppable, partedAfter, partedAt)),
     commands: planned.length,
   });
   for (const { time, afterEvents, command } of commands) {
     if (afterEvents >= partedAfter) branchPoint ??= await goToBranchPoint();
-    const { events } = await goTo(afterEvents, time);
+    const { events } = await replayUntil(steppable, afterEvents, time);
     const among = 'message' in command ? similarMessagesInFlight(simulation, command.message) : [];
     const isForLeader = setup.network.mode === 'timed' && targetNodeOf(command) === leaderOf(simulation);
     planned.push({ time, events, command, isForLeader, among, leftOut: null });

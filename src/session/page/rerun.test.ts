@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
@@ -49,4 +49,29 @@ it('a rerun ends at the same event as the original, even if more events were due
   page.seekEnd();
   await waitForEngines();
   expect(page.first.store.getState().frame).toMatchObject({ time, eventCount: 12, endEvents: 12 });
+});
+
+describe('a manual run whose steps have times', () => {
+  /** S1 steps down only if the last step keeps its time, which is more than an election timeout after S1 last heard from a follower. */
+  const document = JSON.stringify({
+    version: 1,
+    network: { mode: 'manual' },
+    cluster: { nodes: ['S1', 'S2', 'S3'], options: { checkQuorum: true }, bugs: ['clears-its-vote'] },
+    steps: [
+      { campaign: 'S1' },
+      { deliver: { from: 'S1', to: 'S2' } },
+      { deliver: { from: 'S2', to: 'S1' } },
+      { timer: 'S1', which: 'clock', at: 400 },
+    ],
+  });
+
+  it.each(['rerun', 'comparison'])('keeps them in a %s', async (kind) => {
+    const page = createPlaygroundPage(new FakeBrowser());
+    await page.openScenario(document, 'timed steps');
+    expect(await (kind === 'rerun' ? page.rerun({ bugs: [] }, null) : page.compare({ bugs: [] }))).toBe(true);
+    page.seekEnd();
+    await waitForEngines();
+    const { time, nodes } = (page.store.getState().second ?? page.first).store.getState().frame;
+    expect([time, nodes[0]?.role, nodes[0]?.votedFor]).toEqual([400, 'follower', 'S1']);
+  });
 });

@@ -337,3 +337,15 @@ describe('a message’s handler trace', () => {
     expect(await first.handlerRun({ event })).toMatchObject({ event, earlier, later });
   });
 });
+
+it('new code keeps the times of a manual run’s steps', async () => {
+  const bench = new CodeBench();
+  const steps = [
+    { campaign: 'S1', at: 40 },
+    { crash: 'S2', at: 70 },
+  ];
+  await bench.page.openScenario(JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2'] }, network: { mode: 'manual' }, steps }), '');
+  await bench.remake(WHOLE_RAFT);
+  expect(bench.shown.setup.cluster.code?.text).toBe(WHOLE_RAFT);
+  expect(bench.page.toSavedRun()?.branches[0]?.commands.map(({ time }) => time)).toEqual([40, 70]);
+});

@@ -115,20 +115,24 @@ describe('recording', () => {
     expect(spliceSteps(scenario(), 2, 1, []).chapters).toMatchObject([{ until: { step: 2 } }]);
   });
 
-  it.each([{ settle: true }, { deliver: {} }] as const)('drops a message in the middle of %j', async (step) => {
-    const { page, state, results, sentences } = await open({ network: { mode: 'manual' }, steps: [{ campaign: 'S1' }, step] });
-    page.first.seekEvent(assertDefined(results().steps[0], 'the steps').at.event + 2);
-    await waitForEngines();
-    await page.first.command({
-      type: 'drop',
-      message: assertDefined(
-        state().frame.inFlight.find(({ message }) => message.to === 'S5'),
-        'the element',
-      ).id,
-    });
-    expect(sentences()).toContain('Drop the first RequestVote from S1 to S5');
-    expect(results().steps.filter(({ problem }) => problem !== null)).toEqual([]);
-  });
+  it.each([{ settle: true }, { deliver: {} }, { settle: true, at: 40 }, { deliver: {}, at: 40 }] as const)(
+    'drops a message in the middle of %j',
+    async (step) => {
+      const { page, state, results, sentences } = await open({ network: { mode: 'manual' }, steps: [{ campaign: 'S1' }, step] });
+      page.first.seekEvent(assertDefined(results().steps[0], 'the steps').at.event + 2);
+      await waitForEngines();
+      await page.first.command({
+        type: 'drop',
+        message: assertDefined(
+          state().frame.inFlight.find(({ message }) => message.to === 'S5'),
+          'the element',
+        ).id,
+      });
+      expect(sentences()).toContain('Drop the first RequestVote from S1 to S5');
+      expect(state().frame.time).toBe(step.at ?? 0);
+      expect(results().steps.filter(({ problem }) => problem !== null)).toEqual([]);
+    },
+  );
 
   it.each<[string, (document: ScenarioDocument) => ScenarioDocument, number]>([
     ['deletion', (document) => spliceSteps(document, 1, 1, []), 1],
