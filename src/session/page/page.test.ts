@@ -41,6 +41,19 @@ describe('playing', () => {
     expect(frame().eventCount).toBeGreaterThan(0);
   });
 
+  it('plays a finished manual run again right after a seek, and stops if the seek leads to its end', async () => {
+    await openManual();
+    page.seekEnd();
+    await waitForEngines();
+    for (const target of [0, Infinity]) {
+      page.first.seekEvent(target);
+      page.play();
+      await waitForEngines();
+      for (let i = 0; i < 1000 && page.store.getState().playing; i += 1) await bench.frame(100);
+      expect([frame().eventCount, page.store.getState().playing]).toEqual([frame().endEvents, false]);
+    }
+  });
+
   it('skipWait jumps to the next event and keeps playing', async () => {
     page.setSpeed(1 / 1000);
     page.play();

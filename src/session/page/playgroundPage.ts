@@ -128,7 +128,8 @@ class PlaygroundPage implements PageController {
   }
 
   play(): void {
-    if (this.store.getState().phase !== 'ready' || !this.#canPlay()) return;
+    // During a seek, the frame on show doesn't tell whether there will be anything to play.
+    if (this.store.getState().phase !== 'ready' || !(this.#seeks.isBusy || this.#canPlay())) return;
     this.#branchIfUndone();
     this.store.setState({ playing: true });
     this.clock.run();
