@@ -20,7 +20,9 @@ test.describe('a new visitor', () => {
     await panel.getByRole('button', { name: 'Start the fuzz test' }).click();
     await expect(panel.getByRole('button', { name: 'Test again' })).toBeVisible({ timeout: 60_000 });
     await expect(panel.getByRole('heading')).toContainText('leads without the committed entry');
+    await expect(panel).toContainText(fuzzWords.find.notShown);
     await panel.getByRole('button', { name: 'Show it' }).click();
+    await expect(panel).not.toContainText(fuzzWords.find.notShown);
     await expect.poll(async () => JSON.stringify((await playground.cluster.now()).violations)).toMatch(/Leader ?Completeness/i);
     await playground.idle();
     await expect(panel.getByRole('button', { name: 'Play it' })).toBeVisible();

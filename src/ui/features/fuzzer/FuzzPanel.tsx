@@ -214,6 +214,7 @@ function CounterexampleDetails({ counterexample, note }: { counterexample: FuzzC
           </Button>
         )}
       </div>
+      {staged?.counterexample !== counterexample && <p className={styles.text}>{words.find.notShown}</p>}
       {staged?.usesPaperRules === true && <p className={styles.text}>{words.find.isWithout}</p>}
       <KeyMomentList counterexample={counterexample} />
       <CounterexampleOriginInfo counterexample={counterexample} />
