@@ -190,7 +190,11 @@ test('every field of the homework form reaches the student', { tag: '@full' }, a
   await openHomeworkAnswers(page);
   await button(form, 'Start where the run is now').click();
   await expect(form).toContainText('0.100 s');
-  for (const label of ['S1 is down', 'S3 is down']) await form.getByRole('combobox', { name: 'Add a goal' }).selectOption({ label });
+  await page.setViewportSize({ width: 1366, height: 625 });
+  const addGoal = form.getByRole('combobox', { name: 'Add a goal' });
+  for (const label of ['S1 is down', 'S3 is down']) await addGoal.selectOption({ label });
+  const listBottom = await addGoal.evaluate((list) => list.getBoundingClientRect().bottom);
+  expect((await button(form, 'Try it').boundingBox())?.y, 'the footer is below the list of goals').toBeGreaterThan(listBottom);
   await button(form, 'Remove: S1 is down').click();
   await form.getByRole('checkbox', { name: 'freeze' }).uncheck();
   await form.getByRole('checkbox', { name: /^wipe/ }).check();
@@ -252,8 +256,12 @@ test('answers are read from a file, and their grades are saved as CSV', { tag: '
     await button(page, 'Open the run of Ada').click();
     const nodes = (role: string) => button(page.getByRole('region', { name: 'Cluster' }), new RegExp(`^S\\d, ${role}`));
     await expect(nodes('leader')).toHaveCount(1);
-    await button(page, /^Go to when this first held: S\d is down/).click();
+    await button(page, /^Go to when this was reached: S\d is down/).click();
     await expect(nodes('leader')).toHaveCount(0);
+    await expect(nodes('down')).toHaveCount(1);
+    // There was a leader at the start too, but its successor is the one that passed the task.
+    await button(page, /^Go to when this was reached: .*leader/).click();
+    await expect(nodes('leader')).toHaveCount(1);
     await expect(nodes('down')).toHaveCount(1);
   });
 });

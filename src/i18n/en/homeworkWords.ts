@@ -272,8 +272,8 @@ export const homeworkWords = {
     notMade: 'The run isn’t ready yet. Try again in a moment.',
     answerOf: (name: string) => `${name}’s answer`,
     judging: 'Grading…',
-    firstAt: (ms: VirtualMs) => `${formatMsAsSeconds(ms)} s`,
-    goTo: (text: string) => `Go to when this first held: ${text}`,
+    reachedAt: (ms: VirtualMs) => `${formatMsAsSeconds(ms)} s`,
+    goTo: (text: string) => `Go to when this was reached: ${text}`,
     all: 'All answers',
   },
   /** Describes the verdict on one answer in full sentences. */

@@ -44,6 +44,8 @@ export interface GoalProgress {
   readonly holds: boolean;
   /** When the goal first held, or null if it never did. */
   readonly first: { readonly event: EventId; readonly ms: VirtualMs } | null;
+  /** When the goal last became true, or null if it never held. Later than `first` if it was undone and reached again. */
+  readonly latest: GoalProgress['first'];
 }
 
 export type TaskVerdict =
@@ -124,7 +126,7 @@ class AnswerReplay {
   readonly #simulation: Simulation;
   readonly #host: SameThreadHost;
   readonly #nodeCache: NodeFrameCache;
-  readonly #goals: { goal: TaskGoal; holds: boolean; first: GoalProgress['first'] }[];
+  readonly #goals: { goal: TaskGoal; holds: boolean; first: GoalProgress['first']; latest: GoalProgress['latest'] }[];
   readonly #violatedProperties: () => readonly string[];
   #actions = 0;
 
@@ -135,7 +137,7 @@ class AnswerReplay {
     this.#simulation = simulation;
     this.#host = host;
     this.#nodeCache = new NodeFrameCache(simulation);
-    this.#goals = task.goals.map((goal) => ({ goal, holds: false, first: null }));
+    this.#goals = task.goals.map((goal) => ({ goal, holds: false, first: null, latest: null }));
     this.#violatedProperties = () => [];
     // Only `broken` goals need the invariant checker.
     if (task.goals.some(({ kind }) => kind === 'broken')) {
@@ -188,8 +190,10 @@ class AnswerReplay {
     if (this.#nodeCache.refresh() || broken.length > 0) {
       const seen = { nodes: this.#nodeCache.nodes, events: [], requests: [], broken };
       for (const each of this.#goals) {
-        each.holds = isGoalMet(each.goal, seen);
-        if (each.holds) each.first ??= { event: this.#simulation.eventCount, ms };
+        const holds = isGoalMet(each.goal, seen);
+        if (holds && !each.holds) each.latest = { event: this.#simulation.eventCount, ms };
+        each.first ??= each.latest;
+        each.holds = holds;
       }
     }
     return this.#goals.every((each) => each.holds);

@@ -2,6 +2,7 @@
 
 import { Check, X } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
@@ -188,7 +189,10 @@ function GoalsField({ goals }: { goals: readonly TaskGoal[] }) {
           onKeyDown={openListOnKey}
           onChange={({ target }) => {
             const goal = all[Number(target.value)];
-            if (target.value !== '' && goal !== undefined) updateTaskDraft({ goals: [...goals, goal] });
+            if (target.value === '' || goal === undefined) return;
+            flushSync(() => updateTaskDraft({ goals: [...goals, goal] }));
+            // The new goal may have pushed this list behind the form's footer.
+            target.scrollIntoView({ block: 'nearest' });
           }}
         >
           <option value="">{words.add}</option>

@@ -165,7 +165,7 @@ function StudentNameForm({ view: { task, mark } }: { view: TaskView }) {
   );
 }
 
-/** Grades an answer again locally, and shows the verdict and when each goal first held. A click seeks to that moment. */
+/** Grades an answer again locally, and shows the verdict and when each goal was last reached. A click seeks to that moment. */
 function AnswerView({ answer }: { answer: HomeworkAnswer }) {
   const page = usePage();
   const { task: words, summary, goal } = useHomeworkWords();
@@ -182,15 +182,15 @@ function AnswerView({ answer }: { answer: HomeworkAnswer }) {
       </p>
       {'goals' in verdict && (
         <ul className={styles.goals} aria-label={words.goals}>
-          {verdict.goals.map(({ goal: asked, holds, first }, i) => (
+          {verdict.goals.map(({ goal: asked, holds, latest }, i) => (
             <li key={i}>
               <span className={styles.tick}>{holds && <Check size={14} aria-hidden />}</span>
               <span>
                 <RichTextView noLinks text={goal(asked)} />
               </span>
-              {first !== null && (
-                <button type="button" aria-label={words.goTo(plainText(goal(asked)))} onClick={() => page.first.seekEvent(first.event)}>
-                  {words.firstAt(first.ms)}
+              {latest !== null && (
+                <button type="button" aria-label={words.goTo(plainText(goal(asked)))} onClick={() => page.first.seekEvent(latest.event)}>
+                  {words.reachedAt(latest.ms)}
                 </button>
               )}
             </li>
