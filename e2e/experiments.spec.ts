@@ -189,6 +189,9 @@ test('imported logs prefill an experiment, Stop ends its workers, and Back retur
   await desk.type('one write to disk', '0-5000');
   await page.getByRole('button', { name: 'Stop' }).click();
   await expect(desk.advice).toHaveText('Stopped before there were enough runs for advice.');
+  await page.setViewportSize({ width: 1280, height: 551 });
+  await page.getByRole('button', { name: 'Other questions' }).hover();
+  await expect(page.getByRole('progressbar')).toBeInViewport();
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
   await page.goBack();
   await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();

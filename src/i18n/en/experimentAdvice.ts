@@ -146,7 +146,7 @@ const ADVICE: {
     const costMs = Math.max(0, (at(given.column).half ?? 0) - (at(given.best).half ?? 0));
     const best =
       given.shorter === 'minimum'
-        ? `These runs have no sudden delays, and do best at ${name(given.best)}${edge}. But ${describeMinElectionTimeout(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${formatMeasuredTime(costMs)} more in a typical crash. `
+        ? `These runs have no sudden delays, and would suggest ${name(given.best)}${edge}. But ${describeMinElectionTimeout(plan.system, given.minimum)}. Taking ${name(given.column)} costs ${formatMeasuredTime(costMs)} more in a typical crash. `
         : edge === ''
           ? ''
           : `That’s${edge.slice(1)}. `;
@@ -220,7 +220,7 @@ const ADVICE: {
           headline:
             belowMinimum(plan, given.column) === ''
               ? `Take ${plan.question.varies.length === 0 ? name(given.column) : describePlotColumn(plan, given.column)}.`
-              : `These runs do best with ${describePlotColumn(plan, given.column)}.${belowMinimum(plan, given.column)}`,
+              : `Nothing here does much better than ${describePlotColumn(plan, given.column)}.${belowMinimum(plan, given.column)}`,
           detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${describePlotColumn(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
         },
   freshRead(given, { plan, at }) {

@@ -238,7 +238,7 @@ export function TrialProgress() {
     );
   const isRunning = count === 'counting' || count === 'waiting';
   return (
-    <div className={styles.progress}>
+    <div className={styles.progress} data-unfinished>
       <span>
         {words.soFar(plan, finished)}
         <progress aria-label={words.label} value={finished} max={plan.question.times * plan.columns.length} />
