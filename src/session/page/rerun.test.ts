@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { bugZoo } from '../../bugs/zoo.ts';
+import { libraryScenarios } from '../../scenarios/library.ts';
 import { knownBugScenarios } from '../../scenarios/scenarioZoo.ts';
 import { sampleForTestTier } from '../../testing/sweep.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
@@ -74,4 +75,12 @@ describe('a manual run whose steps have times', () => {
     const { time, nodes } = (page.store.getState().second ?? page.first).store.getState().frame;
     expect([time, nodes[0]?.role, nodes[0]?.votedFor]).toEqual([400, 'follower', 'S1']);
   });
+});
+
+it.each(sampleForTestTier(libraryScenarios, 1))('$id: a rerun without a change is the same run', async ({ text }) => {
+  const page = createPlaygroundPage(new FakeBrowser());
+  await page.openScenario(text, '');
+  const before = page.toSavedRun()?.branches;
+  expect(await page.rerun({}, null)).toBe(true);
+  expect(page.toSavedRun()?.branches).toEqual(before);
 });
