@@ -48,6 +48,15 @@ describe('run metrics', () => {
     expect(figures().leaders).toBeGreaterThan(0);
   });
 
+  it.each([{ type: 'hold' }, { type: 'delay', byMs: 5 }, { type: 'deliver' }] as const)('count no message for $type', async (command) => {
+    await page.command({ type: 'crash', node: 'S2' }, 0);
+    await page.command({ type: 'campaign', node: 'S1' }, 0);
+    await page.play(9);
+    const message = page.state.frame.inFlight.find((each) => each.message.to === 'S2')?.id ?? 0;
+    await page.command({ ...command, message }, 9);
+    expect(figures().messages).toBe(2);
+  });
+
   it('measure the time until a majority follows the first leader', async () => {
     await page.play(1000);
     const known = page.state.events.find((event) => event.notes.some(({ what }) => what === 'leaderKnown'));

@@ -48,7 +48,8 @@ export class RunMetricsCounter {
     this.#commands = commandsDone;
     this.#eventsInInstant = isCommand ? 0 : time === this.#lastTime ? this.#eventsInInstant + 1 : 1;
     this.#lastTime = time;
-    this.#messages += sent.length;
+    // Delivering, delaying or holding a message takes it off the network and puts it back, which sends nothing.
+    if (event.removed.length === 0) this.#messages += sent.length;
     // Leadership can only change through commands, errors and certain notes, so most events skip the leader check.
     const disturbed = (kind === 'command' && event.command?.type !== 'propose') || event.error !== null;
     if (disturbed) this.#disturbedAt = time;
