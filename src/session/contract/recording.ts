@@ -32,8 +32,11 @@ export interface RecordedStepResult {
 }
 
 export type RecordingChange =
-  /** Turns the open run into a recording. `base` is the document that the run has followed, or branched from. */
-  | { readonly kind: 'start'; readonly base: string | null }
+  /**
+   * Turns the open run into a recording. `base` is the document that the run has followed, or branched from. With `untilCursor`, the
+   * time since the last command becomes a step too.
+   */
+  | { readonly kind: 'start'; readonly base: string | null; readonly untilCursor?: boolean }
   /** Replaces the document, and shows the moment after the step with this index. */
   | { readonly kind: 'edit'; readonly text: string; readonly show: number }
   /** Adds a step at the moment that is shown. */

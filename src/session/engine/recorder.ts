@@ -43,7 +43,7 @@ export class EngineRecorder {
   }
 
   async change(change: RecordingChange): Promise<EngineUpdate> {
-    if (change.kind === 'start') return this.#start(change.base);
+    if (change.kind === 'start') return this.#start(change.base, change.untilCursor);
     if (change.kind === 'edit') return { ...(await this.#show(change.text, change.show)), isSameRun: true };
     const { writer, finish } = await this.#writeAtCursor(change.time, false);
     writer.steps.push(change.step);
@@ -68,7 +68,7 @@ export class EngineRecorder {
     return this.#show(story?.document ?? '', Infinity, { event: events, time });
   }
 
-  async #start(base: string | null): Promise<EngineUpdate> {
+  async #start(base: string | null, untilCursor = false): Promise<EngineUpdate> {
     const { setup, title, commands } = this.#engine.playedRun();
     const { now, eventCount } = this.#engine.simulation;
     const head =
@@ -87,9 +87,9 @@ export class EngineRecorder {
     const show = (document: ScenarioDocument, step = Infinity) =>
       this.#show(formatScenarioJson(document), step, { event: eventCount, time: now });
     if (!isSameRun) return show(await this.#exportExactly());
+    // A story's remaining steps follow the moment that is shown, so the run stays the same up to there.
+    if (untilCursor || fork !== null) await this.#complete(writer.waitUntil(now, false), simulation);
     if (fork === null) return show(spliceSteps(head, Infinity, 0, writer.steps));
-    // The story's remaining steps follow the moment that is shown, so the run stays the same up to there.
-    await this.#complete(writer.waitUntil(now, false), simulation);
     const { index, step, endTime } = fork;
     const rest = 'run' in step ? [{ ...step, run: roundToMicros(endTime - simulation.now) }].filter(({ run }) => run > 0) : [step];
     const whole = spliceSteps(head, index, 1, [...writer.steps, ...rest]);

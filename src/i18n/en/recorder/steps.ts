@@ -13,6 +13,11 @@ const duration = (ms: number, ...path: string[]) => editableValue(ms, path, `${m
 
 /** An `expect` step continues the word "Assert", which the page colours. */
 export function describeScenarioStep(step: StepDocument): EditableText {
+  const action = describeAction(step);
+  return step.at === undefined ? action : phrase`${action}, at ${duration(step.at, 'at')}`;
+}
+
+function describeAction(step: StepDocument): EditableText {
   if ('expect' in step) return phrase`that ${describeExpectation(step.expect, ['expect'])}`;
   if ('let' in step)
     return phrase`Call ${joinPhrases(

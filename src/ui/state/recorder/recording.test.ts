@@ -47,6 +47,34 @@ async function open(fields?: Partial<ScenarioDocument>) {
 }
 
 describe('recording', () => {
+  it('includes a violation that came after the last command', async () => {
+    const { page, verdict } = await open();
+    const cluster = { nodes: ids.slice(0, 4), bugs: ['half-is-enough'] };
+    await page.openScenario(
+      JSON.stringify({
+        version: 1,
+        cluster,
+        steps: [
+          {
+            partition: [
+              ['S1', 'S2'],
+              ['S3', 'S4'],
+            ],
+          },
+        ],
+      }),
+      '',
+    );
+    await page.playTo(1000);
+    await startRecording(page);
+    expect(verdict()).toMatch(/^The run violates Election Safety/);
+  });
+
+  it('names the time of a manual step', async () => {
+    const { sentences } = await open({ network: { mode: 'manual' }, steps: [{ crash: 'S1', at: 200 }] });
+    expect(sentences()).toEqual(['Crash S1, at 200 ms']);
+  });
+
   it('keeps the list of assertions open when an earlier action is recorded late', async () => {
     const { page } = await open({});
     const crashed = page.first.command({ type: 'crash', node: 'S1' });

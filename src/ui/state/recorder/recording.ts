@@ -10,6 +10,7 @@ import type { RecordingChange } from '../../../session/contract/recording.ts';
 import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
 import type { RunStory } from '../../../session/contract/runStory.ts';
 import { compareRecordings, findEditedStep, type RecordingEdit } from '../../../session/facts/recorder/recordingEdit.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { isAssertionStep } from '../../../session/facts/recorder/recordingFacts.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { createSessionStorageItem, tryOr } from '../../../session/page/storage/deviceStorage.ts';
@@ -112,11 +113,12 @@ export function startRecording(page: PageController): Promise<void> {
 }
 
 async function recordOpenRun(page: PageController): Promise<void> {
-  const { story } = page.first.store.getState();
+  const { story, frame } = page.first.store.getState();
   const { playing, speed } = page.store.getState();
   const base = story !== null && story.document !== '' && !story.changed ? story.document : null;
   watchRecordings(page);
-  const reason = await page.record({ kind: 'start', base });
+  // Steps that end before a violation would give a test that passes.
+  const reason = await page.record({ kind: 'start', base, untilCursor: latestViolation(frame) !== null });
   if (reason !== null) return page.notify('bad', (await loadWords('recorder')).refused(reason));
   if (countAssertions(page.first.store.getState().story) < countAssertions(story)) page.notify('info', { kind: 'assertionsLeftOut' });
   page.setSpeed(speed);
