@@ -251,7 +251,7 @@ export const fuzzWords = {
     without: 'Without the mistake',
     with: 'With the mistake',
     isWithout: 'The stage shows the same steps, with every node following the correct rules. This text describes the run with the mistake.',
-    notShown: 'This happened in a run that the fuzzer made, not in the one on the stage.',
+    notShown: 'This happened in a run that the fuzzer made. Press Show it to open that run.',
     sideBySide: 'Compare both',
     withoutTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}, by the correct rules`,
     keep: 'Keep',
