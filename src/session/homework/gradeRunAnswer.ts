@@ -38,7 +38,7 @@ export interface TaskProgress {
   readonly ms: VirtualMs;
 }
 
-/** Whether one goal of a homework task holds when grading stops, and when it first did. */
+/** Whether one goal of a homework task holds when grading stops, and when it was reached. */
 export interface GoalProgress {
   readonly goal: TaskGoal;
   readonly holds: boolean;
