@@ -6,7 +6,7 @@
  * links among them, and crashes or cuts off all other nodes for good. For example, S1, S3 and S4 of five nodes stay connected,
  * and must elect a leader without S2 and S5. This finds bugs that repairing the whole cluster would hide.
  */
-import type { Prng } from '../base/prng.ts';
+import { createPrng, type Prng } from '../base/prng.ts';
 import type { ObservedNodeMemory } from '../checking/logView.ts';
 import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../hosts/inline/sameThreadHost.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
@@ -26,6 +26,8 @@ const MAX_TIMEOUTS = 40;
  * Otherwise a bug can't be told from bad luck.
  */
 const REFERENCE_TIMEOUTS = 10;
+/** One quick election can be good luck, so the paper's rules must also pass the check with this many other random timings. */
+const REFERENCE_RETRIES = 12;
 const MAX_REFERENCE_EVENTS = 50_000;
 
 /**
@@ -115,7 +117,7 @@ function awaitLeader(run: CheckedRun, majority: readonly NodeId[], keepCondition
   while (run.finding === null && run.step(until))
     if (hasLeaderWithQuorum(run, majority)) return run.runsUserCode ? requireCommit(run, majority) : undefined;
   const emptyVoters = absentVoters(simulation.observed).filter((id) => !majority.includes(id));
-  if (run.finding === null && (start === null || referenceElectsLeader(start, majority)))
+  if (run.finding === null && (start === null || referenceElectsReliably(start, majority)))
     run.report({ kind: 'noLeader', core: majority, timeouts: MAX_TIMEOUTS, ...(emptyVoters.length > 0 && { emptyVoters }) });
 }
 
@@ -203,12 +205,28 @@ function hasLeaderWithQuorum(run: Pick<CheckedRun, 'simulation' | 'runsUserCode'
   });
 }
 
-/** Returns whether nodes that follow the paper's rules from the state `start` elect a leader within `REFERENCE_TIMEOUTS`. */
-function referenceElectsLeader(start: SimulationState, majority: readonly NodeId[]): boolean {
+function referenceElectsReliably(start: SimulationState, majority: readonly NodeId[]): boolean {
+  if (!referenceElectsLeader(start, majority, REFERENCE_TIMEOUTS)) return false;
+  for (let seed = 1; seed <= REFERENCE_RETRIES; seed += 1)
+    if (!referenceElectsLeader(withOtherTiming(start, seed), majority, MAX_TIMEOUTS)) return false;
+  return true;
+}
+
+/** Returns the same state with other future latencies and election timeouts. */
+function withOtherTiming(state: SimulationState, seed: number): SimulationState {
+  return {
+    ...state,
+    network: { ...state.network, prng: createPrng(seed) },
+    slots: state.slots.map((slot, i) => ({ ...slot, node: slot.node && { ...slot.node, prng: createPrng(seed, i + 1) } })),
+  };
+}
+
+/** Returns whether nodes that follow the paper's rules from the state `start` elect a leader within this many election timeouts. */
+function referenceElectsLeader(start: SimulationState, majority: readonly NodeId[], timeouts: number): boolean {
   const host = new SameThreadHost();
   const simulation = restoreSameThreadRun(start, host);
   const high = longestElectionTimeoutMs(start.setup.cluster, start.slots);
-  const until = simulation.now + REFERENCE_TIMEOUTS * high;
+  const until = simulation.now + timeouts * high;
   for (let left = MAX_REFERENCE_EVENTS; left > 0; left -= 1) {
     if (!runOneEvent(simulation, host, until)) return false;
     if (hasLeaderWithQuorum({ simulation, runsUserCode: false }, majority)) return true;

@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
 import { createPrng } from '../../base/prng.ts';
+import { runToCompletion } from '../../base/resumable.ts';
+import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { chooseElectableMajority } from '../../fuzzer/liveness.ts';
+import { runToEventCount, startSameThreadRun } from '../../hosts/inline/sameThreadHost.ts';
 import { createTestNode } from '../../raft/node.testkit.ts';
 import type { RaftNode } from '../../raft/state.ts';
 import type { Configuration } from '../../raft/types.ts';
 import type { ReadonlyNodeView } from '../../trace/event.ts';
+import { onlyInFullTier } from '../sweep.ts';
 
 /** S1 has the newest log. Each node uses `config` unless `others` overrides it. */
 function nodesOf(config: Configuration, others: Record<string, Configuration> = {}): RaftNode[] {
@@ -44,4 +49,16 @@ describe('the result of chooseElectableMajority', () => {
   it('is null if the node with the newest log isn’t a voter', () => {
     expect(cores(nodesOf(voters('S2', 'S3')))).toEqual(new Set([null]));
   });
+});
+
+// With this seed, an early run has so slow a network that the correct rules split the votes just as often.
+onlyInFullTier(it)('does not blame a bug that prevents elections for a series of split votes', () => {
+  const { counterexample } = runToCompletion(runFuzzer({ bugs: ['drops-stale-pre-votes'] }, 1, { polish: 0 }));
+  const { run, event } = assertDefined(counterexample, 'a counterexample');
+  const { simulation, host } = startSameThreadRun(run, run.commands);
+  const termsAt = (count: number) => {
+    runToEventCount(simulation, host, count);
+    return simulation.observed.map(({ disk }) => disk.currentTerm);
+  };
+  expect(termsAt(event - 50)).toEqual(termsAt(event));
 });
