@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { accessibilityViolations } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
+import { RecorderPage } from './support/recorder.ts';
 import { expect, test } from './support/test.ts';
 import { builtInRaftLineOf, EditorPageObject } from './support/editorPage.ts';
 import { fuzzWords } from '../src/i18n/en/fuzzWords.ts';
@@ -27,6 +28,22 @@ test.describe('a new visitor', () => {
     await playground.idle();
     await expect(panel.getByRole('button', { name: 'Play it' })).toBeVisible();
     await expect(playground.node('S1').locator('[data-mark=squares]')).toBeVisible();
+  });
+
+  test('records a counterexample without progress as a test that fails', { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const playground = await Playground.openDefault(page);
+    const recorder = new RecorderPage(page);
+    await playground.find('fuzzing', /^Fuzz test/);
+    await page.getByRole('radio', { name: 'A known bug' }).click();
+    await page.getByTestId('hunt').getByLabel('Bug').selectOption('drops-stale-pre-votes');
+    await recorder.press('Start the fuzz test');
+    await expect(recorder.button('Test again')).toBeVisible({ timeout: 60_000 });
+    await recorder.press('Show it');
+    await recorder.start();
+    await expect(page.getByText('Expected a leader that can commit, but there is none.').first()).toBeVisible();
+    await recorder.press('Timeline');
+    await expect(recorder.button(/^Playwright test/)).toBeInViewport({ ratio: 1 });
   });
 });
 

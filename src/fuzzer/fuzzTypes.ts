@@ -305,3 +305,7 @@ export function violatedPropertyName(failure: FailureKind): string {
       return 'Clients are told the truth';
   }
 }
+
+export function scenarioWithAssertions({ scenario, assertions }: FuzzCounterexample): ScenarioDocument {
+  return { ...scenario, steps: [...(scenario.steps ?? []), ...(assertions ?? [])] };
+}

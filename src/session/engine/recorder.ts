@@ -44,6 +44,7 @@ export class EngineRecorder {
 
   async change(change: RecordingChange): Promise<EngineUpdate> {
     if (change.kind === 'start') return this.#start(change.base, change.untilCursor);
+    if (change.kind === 'extend') return this.#extend();
     if (change.kind === 'edit') return { ...(await this.#show(change.text, change.show)), isSameRun: true };
     const { writer, finish } = await this.#writeAtCursor(change.time, false);
     writer.steps.push(change.step);
@@ -95,6 +96,15 @@ export class EngineRecorder {
     const whole = spliceSteps(head, index, 1, [...writer.steps, ...rest]);
     // They can contradict the branch, as when both add the same node.
     return show(isValid(whole) ? whole : spliceSteps(head, index, Infinity, writer.steps), index + writer.steps.length - 1);
+  }
+
+  async #extend(): Promise<EngineUpdate> {
+    const { now: time, eventCount: event } = this.#engine.simulation;
+    const document = toDocument(this.#engine.story?.document ?? '');
+    const { writer, simulation } = await this.#writeAfter(document, Infinity);
+    await this.#complete(writer.waitUntil(time, true), simulation);
+    const text = formatScenarioJson(spliceSteps(document, Infinity, 0, writer.steps));
+    return { ...(await this.#show(text, Infinity, { event, time })), isSameRun: true };
   }
 
   /** Returns the first step of a document that a run with these commands hasn't followed to its end, or null if there is none. */

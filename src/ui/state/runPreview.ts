@@ -19,6 +19,8 @@ interface PreviewState {
   readonly returnTo: Partial<Record<PreviewOwner, RunWithViewSettings | null>>;
   /** Each owner's latest preview, as it was when it opened. */
   readonly latest: Partial<Record<PreviewOwner, SavedRun | null>>;
+  /** The open preview as a scenario for the recorder, if it takes assertions to detect its failure. */
+  readonly scenario?: string | null;
 }
 
 export const previewStore = createStore<PreviewState>(() => ({ owner: null, returnTo: {}, latest: {} }));

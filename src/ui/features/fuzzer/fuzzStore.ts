@@ -10,6 +10,7 @@ import {
   type FuzzCounterexample,
   type FuzzProgress,
   type FuzzTargetSpec,
+  scenarioWithAssertions,
 } from '../../../fuzzer/fuzzTypes.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { counterexampleToSavedRun } from '../../../session/links/counterexampleLink.ts';
@@ -125,6 +126,7 @@ export function cancelFuzzTest(): void {
 
 function setStaged(staged: FuzzStoreState['staged']): void {
   fuzzStore.setState({ staged });
+  previewStore.setState({ scenario: null });
   timelineStore.setState({ numbered: staged?.usesPaperRules === false ? staged.counterexample.moments.map(({ event }) => event) : [] });
 }
 
@@ -141,6 +143,8 @@ export async function showCounterexample(page: PageController, counterexample: F
   const run = counterexampleToSavedRun(counterexample, title);
   if (!(await previewRun(page, 'fuzzer', async () => (await page.openSavedRun(run)) === null))) return false;
   setStaged({ counterexample, usesPaperRules: false });
+  if (counterexample.assertions?.length)
+    previewStore.setState({ scenario: JSON.stringify({ ...scenarioWithAssertions(counterexample), name: title }) });
   if (code === undefined) showPanelBesideStage('hunt');
   return true;
 }

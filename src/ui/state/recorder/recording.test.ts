@@ -12,6 +12,7 @@ import { offerAssertions } from '../../../session/facts/recorder/assertionOffers
 import { findNodeObstacle } from '../../../session/facts/recorder/failingNodes.ts';
 import { judgeRecording } from '../../../session/facts/recorder/recordingFacts.ts';
 import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.ts';
+import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { FakeBrowser, waitForEngines } from '../../../session/page/fakeBrowser.testkit.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
@@ -68,6 +69,18 @@ describe('recording', () => {
     await page.playTo(1000);
     await startRecording(page);
     expect(verdict()).toMatch(/^The run violates Election Safety/);
+  });
+
+  it('adds the time up to a violation after the last step, as one change to undo', async () => {
+    const cluster = { nodes: ids.slice(0, 4), bugs: ['half-is-enough'] };
+    const { page, state, verdict, sentences } = await open({ cluster, steps: [{ partition: [ids.slice(0, 2), ids.slice(2, 4)] }] });
+    await page.playTo(1000);
+    await waitForEngines();
+    expect(verdict()).toMatch(/^The run violates Election Safety/);
+    expect(latestViolation(state().frame)).not.toBeNull();
+    await moveInUndoHistory(page, -1);
+    await waitForEngines();
+    expect(sentences()).toHaveLength(1);
   });
 
   it('names the time of a manual step', async () => {

@@ -5,6 +5,7 @@ import { parseJson } from '../../../scenarios/decode/json.ts';
 import { ScenarioError } from '../../../scenarios/decode/reader.ts';
 import { formatScenarioJson } from '../../../scenarios/export/export.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
+import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { RecordingChange } from '../../../session/contract/recording.ts';
 import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
@@ -19,7 +20,7 @@ import type { ScenarioDocument, StepDocument } from '../../../trace/scenario.ts'
 import { loadWords } from '../language.tsx';
 import { modeOfRun } from '../mode.ts';
 import { asRecord } from '../persistentStore.ts';
-import { forgetRecording, returnToFreePlay } from '../runPreview.ts';
+import { forgetRecording, previewStore, returnToFreePlay } from '../runPreview.ts';
 import { revealOpenedRun } from '../navigation.ts';
 import { showPanel } from '../uiStore.ts';
 import { applyDraft, closeDraft, moveDraftsWithSteps, setDrafts, stepDraftStore } from './stepDrafts.ts';
@@ -79,7 +80,7 @@ export function parseRecording(text: string): ScenarioDocument {
 
 const watchedPages = new WeakSet<PageController>();
 
-/** Keeps the undo history and the selected step up to date from now on. */
+/** Keeps the undo history and the selected step up to date from now on, and records the time that leads to a violation. */
 export function watchRecordings(page: PageController): void {
   if (watchedPages.has(page)) return;
   watchedPages.add(page);
@@ -98,8 +99,17 @@ export function watchRecordings(page: PageController): void {
     // The user has run it again without its bug, which bypasses the document.
     if (story.changed) void changeRecordingSetup(page, setup);
   };
-  store.subscribe((now, before) => now.story !== before.story && follow(now.openedAs === before.openedAs, before.story));
+  store.subscribe((now, before) => {
+    if (now.story !== before.story) follow(now.openedAs === before.openedAs, before.story);
+    else if (violatesAfterLastStep(now) && !violatesAfterLastStep(before))
+      void enqueue(page, async () => violatesAfterLastStep(store.getState()) && send(page, { kind: 'extend' }));
+  });
   follow(false, null);
+}
+
+/** True if the page shows a violation although the recorded steps, and so their exports, would pass. */
+function violatesAfterLastStep({ story, frame }: ClusterState): boolean {
+  return story?.recording?.violated.length === 0 && (latestViolation(frame)?.event ?? 0) > story.end.event;
 }
 
 /** Opens the current run or story in the recorder. From a lesson, a task or the editor, it opens the user's free play. */
@@ -115,7 +125,7 @@ export function startRecording(page: PageController): Promise<void> {
 async function recordOpenRun(page: PageController): Promise<void> {
   const { story, frame } = page.first.store.getState();
   const { playing, speed } = page.store.getState();
-  const base = story !== null && story.document !== '' && !story.changed ? story.document : null;
+  const base = story !== null && story.document !== '' && !story.changed ? story.document : (previewStore.getState().scenario ?? null);
   watchRecordings(page);
   // Steps that end before a violation would give a test that passes.
   const reason = await page.record({ kind: 'start', base, untilCursor: latestViolation(frame) !== null });
