@@ -111,6 +111,8 @@ export class CheckedRun {
       onEvent: (event, violations) => this.#afterEvent(event, violations),
     });
     for (const violation of this.#harness.checker.violations) this.report({ kind: 'violated', violation });
+    // A rule can diverge while the nodes start. An explanation must not blame the first event for that.
+    if (options.compareSteps === true) this.#pendingDivergence = false;
   }
 
   #afterEvent(event: TraceEvent, violations: readonly Violation[]): void {

@@ -83,6 +83,11 @@ function logEnd(index: LogIndex, term: Term): string {
   return `entry ${index} from term ${term}`;
 }
 
+function describeWrite({ hardState }: NodeStepEffects['persist'][number]): string {
+  if (!hardState) return 'a change to its log';
+  return `term ${hardState.currentTerm} with ${hardState.votedFor === null ? 'no vote' : `a vote for ${hardState.votedFor}`}`;
+}
+
 /** Returns the observable outcome of a step that `node` has just taken. */
 export function resultOf(node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadlineBefore: number | null): StepResult {
   const from = input.kind === 'message' ? input.message.from : null;
@@ -114,7 +119,7 @@ export function resultOf(node: RaftNode, input: NodeInput, outcome: NodeStepEffe
 export function compareStepsWithReference(program: NodeProgram, onDivergence: (divergence: DivergenceFromPaper) => void): NodeProgram {
   const fullResultOf = (node: RaftNode, input: NodeInput, outcome: NodeStepEffects, deadline: number | null): StepResult =>
     Object.assign(resultOf(node, input, outcome, deadline), {
-      writes: outcome.persist.map(({ hardState }) => `${hardState?.currentTerm} ${hardState?.votedFor}`).join(),
+      writes: outcome.persist.map(describeWrite).join(', then ') || 'nothing',
       replies: outcome.replies.map(({ status, result }) => `${status} ${String(result)}`).join(),
       sends: outcome.sendNow.length + outcome.sendAfterPersist.length,
     });
@@ -127,7 +132,10 @@ export function compareStepsWithReference(program: NodeProgram, onDivergence: (d
       const paper = paperStep(copy, input);
       const divergence =
         paper && firstDivergence(fullResultOf(node, input, outcome, electionDeadline), fullResultOf(copy, input, paper, electionDeadline));
-      if (divergence !== null) onDivergence(divergence);
+      // A leader appends the final configuration because it has committed the joint one, so there the commit is the cause.
+      if (divergence?.aspect === 'lastIndex' && node.role === 'leader' && node.commitIndex !== copy.commitIndex)
+        onDivergence({ aspect: 'commitIndex', is: node.commitIndex, paper: copy.commitIndex });
+      else if (divergence !== null) onDivergence(divergence);
       return outcome;
     },
   };

@@ -70,8 +70,9 @@ export function* explainCounterexample(
     blameContext?.trace(run, id)?.lines.some(({ line }) => line === located?.line) === true;
   yield null;
   const upTo = recorded.slice(0, event);
-  const mistake =
-    findMistake(upTo, harm, located === null ? null : ranThere) ?? upTo[(divergentEvents[0] ?? ignoredFailures[0]?.event ?? 0) - 1] ?? null;
+  // A rule can also decide differently without any effect, so the decision nearest to the failure is the likeliest.
+  const suspected = divergentEvents.findLast((id) => id <= event) ?? ignoredFailures[0]?.event ?? 0;
+  const mistake = findMistake(upTo, harm, located === null ? null : ranThere) ?? upTo[suspected - 1] ?? null;
   const lineIn = ({ event: { id, command }, divergence, part }: Omit<CounterexampleKeyEvent, 'line'>): number | null => {
     if (code === undefined || blameContext === undefined) return null;
     if (divergence !== null && command?.type === 'restart') return located?.line ?? null;
@@ -153,11 +154,19 @@ function recordEvents({ simulation, divergences }: CheckedRun): RecordedEvent[] 
   const recorded: RecordedEvent[] = [];
   const values = new Map<NodeId | null, NodeValues>(simulation.observed.map((each) => [each.id, valuesOf(each) ?? {}]));
   const writing = new Set<NodeId>();
+  const savedTerms = new Map(simulation.observed.map(({ id, disk }) => [id, disk.currentTerm]));
   simulation.onEvent((event, observed) => {
     const own = observed.find(({ id }) => id === event.node);
     const was = values.get(event.node) ?? {};
     const is = (own && valuesOf(own)) ?? was;
-    const lost = event.command?.type === 'restart' && !writing.has(event.command.node) ? stateLostInCrash(was, is) : null;
+    let lost: DivergenceFromPaper | null = null;
+    if (event.command?.type === 'restart') {
+      const term = savedTerms.get(event.command.node) ?? 0;
+      // An unfinished write may be lost, but the term that was already on disk may not.
+      if (!writing.has(event.command.node)) lost = stateLostInCrash(was, is);
+      if (Number(is.term) < term) lost ??= stateLostInCrash({ term }, is);
+    }
+    if (own) savedTerms.set(own.id, own.disk.currentTerm);
     recorded.push({ event, is, was, divergence: lost ?? divergences.get(event.id) ?? null });
     values.set(event.node, is);
     if (own?.node?.writes.length === 0) writing.delete(own.id);
@@ -201,7 +210,12 @@ function findMistake(
   const likely = happensAtOneEvent(failure) && risky.length > 0 ? risky : all;
   // A restart that loses state explains more than the missing disk write before it.
   const restart = likely.find(({ event }) => event.command?.type === 'restart');
-  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MAX_TRACED_EVENTS).find(ranBlamed)) ?? likely[0];
+  // Every node may write wrongly, but a write affects only the node's own disk.
+  const ownWrite = likely.findLast(
+    ({ event, divergence }) => divergence?.aspect === 'writes' && event.node === recorded.at(-1)?.event.node,
+  );
+  const first = likely[0]?.divergence?.aspect === 'writes' ? (ownWrite ?? likely[0]) : likely[0];
+  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MAX_TRACED_EVENTS).find(ranBlamed)) ?? first;
 }
 
 function happensAtOneEvent(failure: FailureKind): boolean {

@@ -17,8 +17,8 @@ import {
   type UnconvergedStatePart,
   type ComparedOutputField,
 } from '../../fuzzer/fuzzTypes.ts';
-import { pickEventSummaryNote } from '../../trace/noteRanking.ts';
-import type { Violation } from '../../trace/verdict.ts';
+import type { NoteKind } from '../../raft/notes.ts';
+import { mostImportantNote, pickEventSummaryNote } from '../../trace/noteRanking.ts';
 import {
   plainText,
   say,
@@ -30,9 +30,10 @@ import {
 import { describeBlamedCode } from './blameWords.ts';
 import { describeRunConditions } from './counterexampleConditions.ts';
 import { describeEventBriefly, describeNote } from './events/describeEvent.ts';
-import { pluralize, countWithNoun, entry, node, nodes, term } from './nouns.ts';
+import { pluralize, countWithNoun, entry, node, nodes } from './nouns.ts';
 import { formatCodeDiagnostic } from './diagnostics.ts';
 import { explainInvariantViolation } from './violations.ts';
+import { violationTitle } from './violationTitles.ts';
 
 const parts: Readonly<Record<UnconvergedStatePart, string>> = {
   log: 'log',
@@ -94,31 +95,6 @@ export function describeFuzzFailure(harm: FailureKind): RichText {
 
 // Titles and key moments of a counterexample.
 
-function violationTitle({ detail: of, property, nodes: [first = ''] }: Violation): RichText {
-  const who = node('node' in of ? of.node : first);
-  if (of.kind === 'secondLeader') return say`${node(of.first)} and ${who} both lead ${term(of.term)}`;
-  if (of.kind === 'electedWithoutQuorum') return say`${who} leads without a majority`;
-  if (of.kind === 'secondVote') return say`${who} voted twice in ${term(of.term)}`;
-  if (of.kind === 'voteTakenBack') return say`${who} forgot its vote in ${term(of.term)}`;
-  if (of.kind === 'leaderLacks') return say`${who} leads without the committed ${entry(of.index)}`;
-  if (of.kind === 'commitsOfOldTerm') return say`${who} committed an entry from an earlier term by counting its copies`;
-  if (of.kind === 'commitsWithoutQuorum') return say`${who} committed ${entry(of.index)} without a majority`;
-  if (of.kind === 'fell') return say`${who}’s ${of.what} decreased`;
-  if (of.kind === 'matchFell') return say`${who}’s matchIndex for ${node(of.peer)} decreased`;
-  const titles: Readonly<Record<string, RichText>> = {
-    'Leader Append-Only': say`${who} overwrote its own log as leader`,
-    'Log Matching': say`${who}’s log is a mix of two leaders’ logs`,
-    'State Machine Safety': say`${who} has different data from the other nodes`,
-    'Truncation Safety': say`${who} deleted a committed entry`,
-    'Match Index': say`${who} counts an entry that a follower doesn’t have`,
-    'Persist Before Send': say`${who} sent a message before saving its state`,
-    'Won Elections': say`${who} won an election and doesn’t lead`,
-    'Votes For Oneself': say`${who} leads without its own vote`,
-    Linearizability: say`A client got a wrong reply`,
-  };
-  return titles[property] ?? say`${who} broke ${property}`;
-}
-
 const failureTitles: SentenceBuildersByKind<FailureKind> = {
   violated: (of) => violationTitle(of.violation),
   stopped: (of) => say`${node(of.node)} stopped with an error`,
@@ -168,11 +144,20 @@ const divergenceSentences: Readonly<
   matchIndex: differs('matchIndex for the sender'),
   commitIndex: differs('commitIndex'),
   lastApplied: differs('lastApplied'),
-  writes: (who) => say`By the correct rules, ${who} should write something else to its disk here.`,
+  writes: (who, { is, paper }) => say`${who} saves ${valueOf(is)}. By the correct rules, it should save ${valueOf(paper)}.`,
   replies: (who) => say`By the correct rules, ${who} shouldn’t give the client this reply here.`,
   sends: (who, { is, paper }) =>
     say`${who} sends ${countWithNoun(Number(is), 'message')}. By the correct rules, it should send ${valueOf(paper)}.`,
   timer: would('reset its election timer', 'let its election timer run'),
+};
+
+/** One event can do several things. These are the ones that a divergence is about. */
+const notesByDivergence: Partial<Record<ComparedOutputField, readonly NoteKind[]>> = {
+  grants: ['voteGranted', 'voteRefused'],
+  timer: ['voteGranted', 'voteRefused', 'appendRefused'],
+  lastIndex: ['appended', 'truncated', 'snapshotInstalled'],
+  commitIndex: ['commitAdvanced'],
+  writes: ['electionStarted', 'voteGranted'],
 };
 
 /** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
@@ -180,8 +165,9 @@ function moment(
   { harm, event: last }: FuzzCounterexample,
   { event, divergence }: CounterexampleKeyEvent,
 ): { readonly title: RichText; readonly detail: RichText } {
+  const related = event.notes.filter(({ what }) => divergence && notesByDivergence[divergence.aspect]?.includes(what));
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
-  const note = event.kind === 'command' ? pickEventSummaryNote(event) : null;
+  const note = mostImportantNote(related) ?? (event.kind === 'command' ? pickEventSummaryNote(event) : null);
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
   if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
   return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };
@@ -253,7 +239,7 @@ export const fuzzWords = {
     isWithout: 'The stage shows the same steps, with every node following the correct rules. This text describes the run with the mistake.',
     notShown: 'This happened in a run that the fuzzer made. Press Show it to open that run.',
     sideBySide: 'Compare both',
-    withoutTitle: (counterexample: FuzzCounterexample) => `Found: ${label(counterexample)}, by the correct rules`,
+    withoutTitle: 'The same steps by the correct rules',
     keep: 'Keep',
     share: 'Share',
     keepTest: 'Keep as a test',

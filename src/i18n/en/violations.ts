@@ -333,6 +333,9 @@ function explainReplicationViolation(of: ViolationDetail): RichText {
     case 'installedNotDurable':
       if (of.disk.is !== 'shorter') break;
       return say`${node(of.node)} acknowledged ${entry(of.index)}, but ${logOnDisk('its', of.disk.lastIndex)}.`;
+    case 'acknowledgedOther':
+      if (of.term !== null) break;
+      return say`${node(of.node)} acknowledged ${entry(of.index)}, but its own log has no ${entry(of.index)}.`;
     case 'cutIntoSnapshot':
       return say`${node(of.node)} deleted ${entry(of.index)}, which is committed and part of its snapshot.`;
     case 'leadsWithoutOwnVote':
@@ -406,13 +409,13 @@ function capitalEntry(index: number): ReturnType<typeof entry> {
   return { ...entry(index), text: `Entry ${index}` };
 }
 
-/** Formats a command plainly: `x = 1`, `“delete x”`, `an empty entry`. */
 /** Describes an entry by its command, or by its term if the other entry's command reads the same. */
 function contrast(own: Entry, other: Entry): RichText {
   const command = plainCommand(own.command);
   return command === plainCommand(other.command) && own.term !== other.term ? say`from ${term(own.term)}` : [command];
 }
 
+/** Formats a command plainly: `x = 1`, `“delete x”`, `an empty entry`. */
 function plainCommand(command: Command): string {
   if (command === null) return 'an empty entry';
   return 'set' in command ? formatLogEntryCommand({ set: command.set }) : `“${truncateText(formatLogEntryCommand(command))}”`;

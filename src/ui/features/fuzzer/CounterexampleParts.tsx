@@ -147,7 +147,7 @@ export function CorrectRaftComparisonButtons({ counterexample }: { counterexampl
   const bugs = bugsInRun(cluster, commands);
   if (bugs.length === 0 && code === undefined) return null;
   const toggle = async (): Promise<void> => {
-    if ((await show()) && !usesPaperRules) await replayWithCorrectRules(page, counterexample, words.find.withoutTitle(counterexample));
+    if ((await show()) && !usesPaperRules) await replayWithCorrectRules(page, counterexample, words.find.withoutTitle);
   };
   const compare = async (): Promise<void> => {
     if (await show()) await page.compare(code === undefined ? { bugs: [] } : { bugs: [], core: true });
@@ -170,10 +170,13 @@ export function ExportCounterexampleMenu({ counterexample, label }: { counterexa
       () => page.notify('good', words.find.copied),
       () => page.notify('bad', words.find.notCopied),
     );
-  const scenario = (): string => counterexampleToScenarioJson(counterexample, texts);
+  const download = (): void => {
+    downloadScenario(counterexampleToScenarioJson(counterexample, texts), scenarioFileName(name, counterexample.run.seed));
+    if (texts.warning !== null) page.notify('info', texts.warning);
+  };
   const entries: MenuAction[] = [
     { label: words.find.copyLink, run: () => copy(new URL(counterexampleToLink(counterexample, name), location.href).href) },
-    { label: words.find.download, run: () => downloadScenario(scenario(), scenarioFileName(name, counterexample.run.seed)) },
+    { label: words.find.download, run: download },
     { label: words.find.copyTest, run: () => copy(counterexampleToPlaywrightTest(counterexample, texts)) },
   ];
   return (
