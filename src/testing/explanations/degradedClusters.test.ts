@@ -227,3 +227,11 @@ it('doesn’t say who will time out first under a frozen leader once a node has'
   expect(player.page.node('S3').role).toBe('candidate');
   expect(player.text.body).not.toContain('time out first');
 });
+
+it('names the bug at a violation, even if no listed rule is changed', async () => {
+  const player = await start({}, ['returns-with-empty-disk']);
+  await player.give({ type: 'crash', node: 'S1' });
+  expect(answersAbout(player, 'S3')).not.toContain('bug');
+  await player.give({ type: 'restart', node: 'S1' });
+  expect(answersAbout(player, 'S1')).toContain('changed by the bug returns-with-empty-disk');
+});

@@ -286,6 +286,8 @@ function remarkText(remark: ExplanationRemark): RichText {
       return say`${nodes(remark.nodes)} ${pluralize(remark.nodes.length, 'is', 'are')} slow and frozen only for a while, so this may change without your help.`;
     case 'changedRule':
       return say`The rules above are the correct ones. A bug changes at least one of them, so a node may decide otherwise.`;
+    case 'otherChangedRule':
+      return say`A rule that isn’t listed here is changed by the ${pluralize(remark.bugs.length, 'bug', 'bugs')} ${remark.bugs.join(', ')}.`;
     case 'blockedDisks':
       return describeBlockedDisks(remark);
     case 'lostEntries':

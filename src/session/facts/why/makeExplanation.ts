@@ -3,6 +3,7 @@
 import { ruleOverridesByBug } from '../../../bugs/registry.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
+import { violationAtPlayhead } from '../brokenInvariants.ts';
 import type { ExplanationEvidenceLine } from './check.ts';
 import type { CauseChainStep, Explanation, ExplanationRemark, NoRaftGuaranteeReason, WhyQuestion } from './whyQuestions.ts';
 
@@ -47,7 +48,8 @@ function changedRuleRemarks(frame: Frame, about: WhyQuestion, checks: readonly E
   if (bugs.length === 0) return [];
   const changed = Object.entries(ruleOverridesByBug).flatMap(([bug, overrides]) => (bugs.includes(bug) ? Object.keys(overrides) : []));
   const listed = checks.flatMap((check) => ('rule' in check ? (check.rule === 'commits' ? ['mayCommit', 'quorumSize'] : check.rule) : []));
-  return listed.some((rule) => changed.includes(rule)) ? [{ kind: 'changedRule' }] : [];
+  if (listed.some((rule) => changed.includes(rule))) return [{ kind: 'changedRule' }];
+  return violationAtPlayhead({ frame }) === null ? [] : [{ kind: 'otherChangedRule', bugs: [...new Set(bugs)] }];
 }
 
 /** Names the full and held disks that an answer depends on. */

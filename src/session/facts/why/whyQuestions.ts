@@ -426,6 +426,8 @@ export type ExplanationRemark =
   | { readonly kind: 'stalled'; readonly nodes: readonly NodeId[] }
   /** A bug that is switched on overrides one of the rules that the answer lists. */
   | { readonly kind: 'changedRule' }
+  /** A property has just been violated, and these bugs override only rules that the answer doesn't list. */
+  | { readonly kind: 'otherChangedRule'; readonly bugs: readonly string[] }
   /** The writes of these nodes fail, or wait for the user. */
   | { readonly kind: 'blockedDisks'; readonly mode: 'full' | 'manual'; readonly nodes: readonly NodeId[] }
   /**

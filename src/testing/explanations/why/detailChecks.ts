@@ -173,6 +173,8 @@ const remarks: {
     nodes.every((id) => !about.copies.states.has(id) && now.termAt(id, about.index) === now.termAt(about.leader, about.index)),
   stalled: ({ nodes }, now) => nodes.every((id) => now.slot(id).status === 'paused' && now.slot(id).slow?.stall),
   changedRule: (_, now) => now.slots.some(({ bugs = now.simulation.setup.cluster.bugs }) => bugs.length > 0),
+  otherChangedRule: (remark, now) =>
+    remark.bugs.every((bug) => now.slots.some(({ bugs = now.simulation.setup.cluster.bugs }) => bugs.includes(bug))),
   blockedDisks: ({ mode, nodes }, now) => nodes.every((id) => now.slot(id).diskMode === mode),
   lostEntries: ({ leader, nodes }, now) => nodes.every((id) => now.staysBehind(leader, id)),
   needsSpace: ({ nodes }, now) => nodes.every((id) => now.slot(id).status === 'down' && now.slot(id).diskMode === 'full'),
