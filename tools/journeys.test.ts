@@ -23,6 +23,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'they add the rarer controls of features that have their own spec files': [
     'controls/editor',
     'controls/errorPanel',
+    'controls/homeworkForm',
     'controls/importedLogs',
     'controls/panels',
     'controls/recorder',

@@ -4,6 +4,7 @@
  */
 import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
+import type { PassesByWaiting } from '../../session/homework/passesByWaiting.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
 import { type HomeworkResultRow, isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
@@ -190,8 +191,13 @@ export const homeworkWords = {
     mostSeconds: 'virtual seconds',
     ownSeeds: 'Different seed per student',
     ownSeedsDetail:
-      'Each student’s cluster starts the same, and then its timing differs. That makes exact timing hard to copy, but repeating another student’s actions can still pass.',
+      'All start with the same roles, terms and logs. Timers differ, so another node may time out first. Exact timing is hard to copy, but repeating another student’s actions can still pass.',
     noOwnSeeds: 'No other seed leads to this moment, so all students would get the same one. Start earlier to change that.',
+    noTiming: 'This run has no random timing for a seed to change.',
+    manualRun:
+      'In this run nothing happens on its own. Students deliver each message and trigger each timeout, and each counts as an action.',
+    passesByWaiting: ({ passed, tried }: PassesByWaiting) =>
+      `Just pressing Play passes this task${tried === 1 ? '' : ` for ${passed} of ${tried} simulated students`}. To require an action, change the goals or the start.`,
     tryIt: 'Try it',
     copy: 'Copy the task’s link',
     copied: 'Copied',

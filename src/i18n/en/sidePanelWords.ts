@@ -111,6 +111,7 @@ export const frameWords = {
   acts: {
     label: 'What you can do',
     choose: 'Choose a node or a message. Play lets time run.',
+    chooseManually: 'Choose a node, or a message to deliver.',
     message: 'Message',
     /** Names an action and its node for screen readers: `Crash S1`, `Trigger timeout on S1`. */
     onNode: (action: string, id: NodeId) => `${action}${action.includes(' ') ? ' on' : ''} ${id}`,

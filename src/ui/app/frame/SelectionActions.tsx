@@ -23,6 +23,7 @@ export function SelectionActions() {
   const { acts } = words.frame;
   const row = useRef<HTMLDivElement>(null);
   const [next, setNext] = useState<StageMenu | null>(null);
+  const isManual = useClusterState((state) => state.setup.network.mode === 'manual');
   const selection = useClusterState((state) => state.selection);
   const node = useClusterState(({ frame }) => (selection?.kind === 'node' ? findNode(frame, selection.node) : null)) ?? null;
   const message = useClusterState(({ frame }) =>
@@ -43,7 +44,7 @@ export function SelectionActions() {
   const isChosen = node !== null || message !== undefined;
   return (
     <div ref={row} className={styles.acts} role="group" aria-label={acts.label}>
-      {isChosen ? <strong>{node?.id ?? acts.message}</strong> : <p className="clip">{acts.choose}</p>}
+      {isChosen ? <strong>{node?.id ?? acts.message}</strong> : <p className="clip">{isManual ? acts.chooseManually : acts.choose}</p>}
       {shown.map(({ label, run, gives, disabledReason = null }, i) => (
         <Button
           key={i}

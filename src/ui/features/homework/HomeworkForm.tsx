@@ -3,12 +3,14 @@
 import { Check, X } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { countPassesByWaiting } from '../../../session/homework/passesByWaiting.ts';
 import { MAX_TASK_START_EVENTS } from '../../../session/homework/taskStart.ts';
 import {
   studentActionKinds,
   MAX_TASK_GOALS,
   isGoalMet,
   suggestGoals,
+  type HomeworkTask,
   type TaskGoal,
   MAX_TASK_TEXT_LENGTH,
   MAX_TASK_TITLE_LENGTH,
@@ -100,12 +102,14 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
         />
         <span>
           {words.ownSeeds}
-          <span className={styles.detail}>{checked.hasSeeds ? words.ownSeedsDetail : words.noOwnSeeds}</span>
+          <span className={styles.detail}>
+            {checked.hasSeeds ? words.ownSeedsDetail : isManual(draft) ? words.noTiming : words.noOwnSeeds}
+          </span>
         </span>
       </label>
       <div className={styles.foot}>
         <p className={styles.reason} role="status">
-          {reason}
+          {checked.task === null ? reason : <PassesByWaitingWarning task={checked.task} />}
         </p>
         <Button disabledReason={reason} onClick={tryTask}>
           {words.tryIt}
@@ -122,6 +126,25 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   );
 }
 
+function isManual({ start }: Pick<TaskDraft, 'start'>): boolean {
+  return start.run.setup.network.mode === 'manual';
+}
+
+function PassesByWaitingWarning({
+  task: {
+    start,
+    goals,
+    ownSeeds,
+    most: { ms },
+  },
+}: {
+  task: HomeworkTask;
+}) {
+  const words = useHomeworkWords().form;
+  const count = useMemo(() => countPassesByWaiting({ start, goals, ownSeeds, most: { actions: null, ms } }), [start, goals, ownSeeds, ms]);
+  return count.passed > 0 && words.passesByWaiting(count);
+}
+
 /** Shows the task's starting point. It stays fixed when the run advances, so that the teacher can play on to find goals. */
 function StartField({ draft: { start } }: { draft: TaskDraft }) {
   const page = usePage();
@@ -136,6 +159,7 @@ function StartField({ draft: { start } }: { draft: TaskDraft }) {
     <div className={styles.field}>
       <span>{words.start}</span>
       <p className={styles.start}>{words.at(time, events)}</p>
+      {isManual({ start }) && <p className={styles.detail}>{words.manualRun}</p>}
       {isElsewhere && <Button onClick={() => updateTaskDraft({ start: currentHomeworkRun(page) ?? start })}>{words.startHere}</Button>}
     </div>
   );

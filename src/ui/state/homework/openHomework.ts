@@ -291,7 +291,10 @@ function startOf(start: HomeworkRun): Start {
   if (known === undefined) {
     const task: HomeworkTask = { title: '', text: '', start, allowed: [], goals: [], most: { actions: null, ms: null }, ownSeeds: true };
     const begins = startingRunForStudent({ ...task, ownSeeds: false }, '');
-    known = { begins, hasSeeds: begins !== null && startingRunForStudent(task, '')?.setup.seed !== begins.setup.seed };
+    known = {
+      begins,
+      hasSeeds: begins?.setup.network.mode === 'timed' && startingRunForStudent(task, '')?.setup.seed !== begins.setup.seed,
+    };
     starts.set(start, known);
   }
   return known;
