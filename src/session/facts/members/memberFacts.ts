@@ -5,7 +5,7 @@ import type { Configuration, LogIndex, NodeId } from '../../../raft/types.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import type { MembershipActionUnavailableReason } from '../../contract/refusalReason.ts';
-import { currentLeader, entryCommitStatus } from '../clusterFacts.ts';
+import { currentLeader, currentLeaders, entryCommitStatus } from '../clusterFacts.ts';
 import { type QuorumSizes, majoritySize } from '../../../trace/whoLeads.ts';
 
 /**
@@ -32,11 +32,12 @@ export interface ActiveConfiguration {
 const EMPTY: Configuration = { voters: [], votersOutgoing: [], learners: [] };
 
 /**
- * Returns the configuration to display for the whole cluster: the current leader's or, without a leader, the one with the highest
- * index. A node that is down counts only if its configuration is committed or comes from a recovery, or if all are down.
+ * Returns the configuration to display for the whole cluster: the current leader's or, without a single leader, the one with the
+ * highest index. A node that is down counts only if its configuration is committed or comes from a recovery, or if all are down.
  */
 export function displayedClusterMembership(frame: Frame): ActiveConfiguration {
-  const node = currentLeader(frame) ?? nodeWithLatestConfig(frame);
+  const [leader, rival] = currentLeaders(frame);
+  const node = leader && !rival ? leader : nodeWithLatestConfig(frame);
   return node === null ? { config: EMPTY, index: 0, committed: true } : membershipSeenByNode(node);
 }
 

@@ -35,6 +35,7 @@ describe('membership', () => {
     expect(displayedClusterMembership(makeFrame([makeNodeFrame('S1'), late]))).toEqual({ config: joint, index: 7, committed: false });
     const leader = makeNodeFrame('S1', { role: 'leader', configIndex: 4, commitIndex: 4 });
     expect(displayedClusterMembership(makeFrame([leader, late]))).toMatchObject({ index: 4, committed: true });
+    expect(displayedClusterMembership(makeFrame([leader, { ...late, role: 'leader' }])).index).toBe(7);
     expect(displayedClusterMembership(makeFrame([makeNodeFrame('S1'), { ...late, status: 'down' }])).index).toBe(0);
   });
 
