@@ -88,7 +88,7 @@ export const electionSentences = {
     }
     const so = `${votes} of the ${needed} it needs`;
     if (own) {
-      const since = event.kind === 'timer' || event.kind === 'command' ? 'no earlier leader can read by a lease' : 'it is on disk';
+      const since = event.kind === 'timer' || event.kind === 'command' ? 'no earlier leader can read by a lease' : 'its write is on disk';
       return sentenceWithReason(say`${who} counts its own vote, now that ${since}`, `it has ${so}`, numbers);
     }
     return granted

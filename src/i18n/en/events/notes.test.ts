@@ -163,7 +163,7 @@ const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
     ],
     [
       note('voteCounted', 'countsVote', { voter: 'S2', granted: true, votes: 1, needed: 3 }),
-      'S2 counts its own vote, now that it is on disk: it has 1 of the 3 it needs.',
+      'S2 counts its own vote, now that its write is on disk: it has 1 of the 3 it needs.',
       '1 < 3',
     ],
     [
