@@ -16,6 +16,7 @@ import { onlyInFullTier, sampleForTestTier, chooseByTestTier } from '../../testi
 import type { TraceEvent } from '../../trace/event.ts';
 import { experimentWords } from '../../i18n/en/experimentWords.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
+import { explainExperimentTrial } from '../../i18n/en/trialReasons.ts';
 import { plainText } from '../../i18n/text.ts';
 import { experimentCommand } from './experiment.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -87,6 +88,12 @@ describe('a trial', () => {
         const winners = events.filter((event) => says(event, 'becameLeader'));
         expect(scenario.description).toContain(`${winners.at(-1)?.node} won term ${state.nodes[winners.at(-1)?.node ?? '']?.term}`);
       }
+  });
+
+  it('doesn’t say that all candidates asked in every split term', () => {
+    const lost = ['S4', 'S5'].map((other, i) => ({ term: i + 2, candidates: ['S3', other], by: 'split' as const }));
+    const elections = { waitedMs: 1, lost, won: [], slowestWrite: null };
+    expect(plainText(explainExperimentTrial({ kind: 'failover', elections }, null))).toMatch(/^At least two of S3, S4 and S5 asked/);
   });
 
   it('names the terms in which the vote was split', () => {

@@ -11,7 +11,7 @@ it('lists the metrics that differ in one sentence for screen readers', () => {
   const busy = { ...emptyFrame, metrics: { ...emptyRunMetrics, elections: 2, messages: 1234, leaderlessMs: 187.4 } };
   expect(metrics.spoken(compareMetrics(emptyFrame, emptyFrame))).toMatchInlineSnapshot(`"No metric differs so far."`);
   expect(metrics.spoken(compareMetrics(emptyFrame, busy))).toMatchInlineSnapshot(
-    `"Elections held: 0 and 2; Time without a leader: 0 ms and 187 ms; Messages sent: 0 and 1,234."`,
+    `"Elections held: 0 and 2; Time without a working leader: 0 ms and 187 ms; Messages sent: 0 and 1,234."`,
   );
 });
 

@@ -64,7 +64,7 @@ export const clusterComparisonWords = {
       leader: { label: 'Leader', title: 'Who leads now, and whether it can commit' },
       elections: { label: 'Elections held', title: 'How often a node raised its term and asked for votes' },
       leaders: { label: 'Leaders elected', title: 'How often a candidate won' },
-      leaderless: { label: 'Time without a leader', title: 'Virtual time in which no leader was followed by a majority' },
+      leaderless: { label: 'Time without a working leader', title: 'Virtual time in which no leader was followed by a majority' },
       messages: { label: 'Messages sent', title: 'All messages, the lost ones included' },
       refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
       rollbacks: { label: 'nextIndex backoffs', title: 'How often a leader moved a nextIndex back' },

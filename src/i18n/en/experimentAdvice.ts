@@ -281,7 +281,7 @@ const ADVICE: {
     if (measure === 'write' && quick.figure !== null && slow.figure !== null)
       return {
         headline: `From ${formatEstimate(slow.figure)} to ${formatEstimate(quick.figure)} commands a second, at most, from ${countWithNoun(plan.columns[given.column]?.settings.clients ?? 0, 'client')}.`,
-        detail: `With ${describePlotColumn(plan, given.column)} it’s ${formatEstimate(quick.figure)} a second, and a command takes about ${formatMeasuredTime(quick.half)}. With ${describePlotColumn(plan, given.slowest)} it’s ${formatEstimate(slow.figure)} a second and ${formatMeasuredTime(slow.half)}.${growth}`,
+        detail: `With ${describePlotColumn(plan, given.column)} it’s ${formatEstimate(quick.figure)} a second, and one more command takes about ${formatMeasuredTime(quick.half)}. With ${describePlotColumn(plan, given.slowest)} it’s ${formatEstimate(slow.figure)} a second and ${formatMeasuredTime(slow.half)}.${growth}`,
       };
     return {
       headline: `${capitalize(describePlotColumn(plan, given.column))} is the quickest: half of the ${dots} are over in ${formatMeasuredTime(quick.half)}.${belowMinimum(plan, given.column)}`,

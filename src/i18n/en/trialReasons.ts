@@ -23,7 +23,9 @@ function describeElections({ waitedMs, lost, won, slowestWrite }: ElectionHistor
   if (waitedMs === null) return say`No node got as far as an election.`;
   const describeLost = (by: ElectionWithoutWinner['by'], sentence: (who: RichText, when: RichText) => RichText): RichText => {
     const some = lost.filter((each) => each.by === by);
-    return some.length === 0 ? [] : sentence(nodes([...new Set(some.flatMap(({ candidates }) => candidates))].sort()), terms(some));
+    const all = [...new Set(some.flatMap(({ candidates }) => candidates))].sort();
+    const varies = some.some(({ candidates }) => candidates.length < all.length);
+    return some.length === 0 ? [] : sentence(by === 'split' && varies ? say`At least two of ${nodes(all)}` : nodes(all), terms(some));
   };
   const last = won.at(-1);
   // Mention the slowest disk write only if it made up a large share of an election.
