@@ -35,8 +35,11 @@ export class StepWriter {
     this.#names = names;
   }
 
-  /** Lets time pass. With `rounds`, the duration is the roundest one that leads to the same events. */
-  *waitUntil(time: VirtualMs, rounds: boolean): ResumableScenarioStep {
+  /**
+   * Lets time pass. With `rounds`, the duration is the roundest one that leads to the same events. A wait that `leadsToViolation`
+   * names no condition, because that may hold only with the bug.
+   */
+  *waitUntil(time: VirtualMs, rounds: boolean, leadsToViolation = false): ResumableScenarioStep {
     const { simulation, runOne } = this.#world;
     if (time <= simulation.now) return;
     if (simulation.setup.network.mode === 'manual') {
@@ -44,7 +47,7 @@ export class StepWriter {
       this.#nextTime = { at: simulation.now };
       return;
     }
-    let goal = this.#findUnmetGoal();
+    let goal = leadsToViolation ? null : this.#findUnmetGoal();
     let start = simulation.now;
     while ((simulation.nextEventAt() ?? Infinity) <= time && runOne(time)) {
       if (this.#budget.spend()) yield;

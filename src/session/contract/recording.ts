@@ -37,7 +37,7 @@ export type RecordingChange =
    * time since the last command becomes a step too.
    */
   | { readonly kind: 'start'; readonly base: string | null; readonly untilCursor?: boolean }
-  /** Adds the time from the last step to the moment that is shown. */
+  /** Adds the time from the last step to the violation that is shown. */
   | { readonly kind: 'extend' }
   /** Replaces the document, and shows the moment after the step with this index. */
   | { readonly kind: 'edit'; readonly text: string; readonly show: number }

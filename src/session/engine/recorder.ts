@@ -89,7 +89,7 @@ export class EngineRecorder {
       this.#show(formatScenarioJson(document), step, { event: eventCount, time: now });
     if (!isSameRun) return show(await this.#exportExactly());
     // A story's remaining steps follow the moment that is shown, so the run stays the same up to there.
-    if (untilCursor || fork !== null) await this.#complete(writer.waitUntil(now, false), simulation);
+    if (untilCursor || fork !== null) await this.#complete(writer.waitUntil(now, false, untilCursor), simulation);
     if (fork === null) return show(spliceSteps(head, Infinity, 0, writer.steps));
     const { index, step, endTime } = fork;
     const rest = 'run' in step ? [{ ...step, run: roundToMicros(endTime - simulation.now) }].filter(({ run }) => run > 0) : [step];
@@ -102,7 +102,7 @@ export class EngineRecorder {
     const { now: time, eventCount: event } = this.#engine.simulation;
     const document = toDocument(this.#engine.story?.document ?? '');
     const { writer, simulation } = await this.#writeAfter(document, Infinity);
-    await this.#complete(writer.waitUntil(time, true), simulation);
+    await this.#complete(writer.waitUntil(time, true, true), simulation);
     const text = formatScenarioJson(spliceSteps(document, Infinity, 0, writer.steps));
     return { ...(await this.#show(text, Infinity, { event, time })), isSameRun: true };
   }

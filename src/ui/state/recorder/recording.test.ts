@@ -78,6 +78,8 @@ describe('recording', () => {
     await waitForEngines();
     expect(verdict()).toMatch(/^The run violates Election Safety/);
     expect(latestViolation(state().frame)).not.toBeNull();
+    // A wait for a leader would fail once the bug is fixed.
+    expect(sentences().slice(1)).toEqual([expect.stringMatching(/^Run for/)]);
     await moveInUndoHistory(page, -1);
     await waitForEngines();
     expect(sentences()).toHaveLength(1);

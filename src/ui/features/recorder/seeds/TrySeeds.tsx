@@ -14,6 +14,7 @@ export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void })
   const words = use(loadWords('recorderTools')).seeds;
   const isManual = useRecording().scenario.network?.mode === 'manual';
   const { job, status, result, waits } = useStore(seedSweepStore);
+  const failsWithOwnSeed = useRecording().results.steps.some(({ problem }) => problem !== null);
   const isRunning = status === 'running';
   const tried = result?.tried ?? 0;
   const isSweeping = isRunning && tried < SEED_COUNT;
@@ -47,7 +48,9 @@ export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void })
             <Button onClick={() => onOpenSeed(firstSeed)}>{words.open(firstSeed)}</Button>
           </div>
         ))}
-      {!isRunning && waits === null && !hasProblem('violation') && hasProblem('assertion', 'failed', 'skipped') && <p>{words.advice}</p>}
+      {!isRunning && waits === null && !failsWithOwnSeed && !hasProblem('violation') && hasProblem('assertion', 'failed', 'skipped') && (
+        <p>{words.advice}</p>
+      )}
     </div>
   );
 }
