@@ -18,7 +18,7 @@ test('warns of a task that passes by waiting, whose clock stops once it is passe
   await form.getByLabel('virtual seconds').fill('0.01');
   await expect(form.getByRole('status')).toBeEmpty();
   await form.getByLabel('virtual seconds').fill('2');
-  await expect(form.getByRole('status')).toContainText('Just pressing Play passes this task for 8 of 8 simulated students.');
+  await expect(form.getByRole('status')).toContainText('Just pressing Play passes this task for 30 of 30 simulated students.');
   await form.getByRole('button', { name: 'Try it' }).click();
   await page.getByRole('textbox', { name: 'Your name' }).fill('Ada');
   await page.keyboard.press('Enter');

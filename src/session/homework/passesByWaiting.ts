@@ -6,9 +6,9 @@ import type { HomeworkTask } from './task.ts';
 import { startingRunForStudent } from './taskStart.ts';
 
 // These limits keep the form responsive. Each sample student replays the task's start.
-const MAX_STUDENTS = 8;
-const MAX_START_EVENTS = 20_000;
-const WAITED_EVENTS = 2000;
+const MAX_STUDENTS = 30;
+const MAX_START_EVENTS = 5000;
+const WAITED_EVENTS = 600;
 
 export interface PassesByWaiting {
   readonly passed: number;
