@@ -168,7 +168,7 @@ test('the suggested write reaches both leaders, and both values stay in view', {
   // Playback pauses at each of A's violations.
   const values = page
     .getByRole('region', { name: /^Verdict for/ })
-    .getByText(/^x\s=\sapple on/)
+    .getByText(/^Applied: x\s=\sapple on/)
     .filter({ visible: true });
   await expect(async () => {
     if (await playground.playButton('Play').isVisible()) await playground.playButton('Play').click();

@@ -45,7 +45,9 @@ export const clusterComparisonWords = {
     verdictOf: (letter: string) => `Verdict for ${letter}`,
     verdict: describeVerdict,
     values: (values: readonly AppliedValue[]) =>
-      values.map(({ key, value, nodes }) => `${key}\u00a0=\u00a0${String(value)} on ${nodes.join(', ')}`).join('; '),
+      values
+        .map(({ key, value, nodes }, i) => `${i === 0 ? 'Applied: ' : ''}${key}\u00a0=\u00a0${String(value)} on ${nodes.join(', ')}`)
+        .join('; '),
     openAlone: (letter: string) => `Open ${letter} alone`,
     descriptionAlone: 'One cluster of the comparison, on its own. To see or edit its steps, choose Record in the ⋯ menu.',
     nameAlone: (comparison: string, side: string) => `${comparison}: ${side.toLowerCase()}`,

@@ -68,7 +68,7 @@ const failureSentences: SentenceBuildersByKind<FailureKind> = {
   stopped: (of) => say`${node(of.node)} stopped${of.slip ? `. ${formatCodeDiagnostic(of.slip)}` : `: ${of.error}`}`,
   overlong: (of) => say`After ${formatWithCommas(of.events)} events, the run still hasn’t ended.`,
   storm: () => say`All faults have ended, but the nodes keep exchanging messages without a pause.`,
-  restless: (of) => say`No node is down and every message arrives, but there were ${of.elections} new elections in a row.`,
+  restless: (of) => say`No node is down and every message arrives, but there were at least ${of.elections} new elections in a row.`,
   noLeader({ core, timeouts, emptyVoters }) {
     const result = `after ${timeouts} election timeouts there’s still no working leader`;
     if (core === null) return say`All faults have ended, but ${result}.`;
