@@ -17,7 +17,7 @@ import {
   type HomeworkTask,
   taskGoalStatus,
 } from '../../../session/homework/task.ts';
-import { gradeRunAnswer, type TaskProgress, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
+import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from '../../../session/homework/gradeRunAnswer.ts';
 import { readAnswerLink, readTaskLink, writeAnswerLink } from '../../../session/homework/taskLinks.ts';
 import { isRewoundFrom } from '../../../session/homework/taskStart.ts';
 import { findSavedAttempt, type SavedAttempt } from '../../../session/homework/savedAttempt.ts';
@@ -296,7 +296,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   return (
     <>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
-      <BudgetUsage view={view} passed={isPassed ? verdict : null} />
+      <BudgetUsage view={view} />
       {isBefore && <p className={styles.warning}>{words.before}</p>}
       {rejection !== null && !isBefore && (
         <div className={styles.rejected} role="status">
@@ -348,8 +348,8 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   );
 }
 
-/** Shows the actions and time used so far, and their limits. Nothing counts after the task was passed. */
-function BudgetUsage({ view: { task, mark }, passed }: { view: TaskView; passed: TaskProgress | null }) {
+/** Shows the actions and time used so far, and their limits. */
+function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const { allowed, most, start } = task;
@@ -361,8 +361,8 @@ function BudgetUsage({ view: { task, mark }, passed }: { view: TaskView; passed:
   return (
     <div className={styles.small}>
       <p className={styles.counts}>
-        <span>{words.actions(passed?.actions ?? actions.length, most.actions)}</span>
-        {ms !== null && <span>{words.time(passed?.ms ?? ms, most.ms)}</span>}
+        <span>{words.actions(actions.length, most.actions)}</span>
+        {ms !== null && <span>{words.time(ms, most.ms)}</span>}
       </p>
       <p>
         {words.allowed(
