@@ -270,6 +270,14 @@ test.describe('a student', () => {
     await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
   });
 
+  test('sees the time at which the task was passed, also after the limit', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    const { sheet, follower } = await begin(playground, { allowed: ['timeout'], most: { actions: null, ms: 500 } });
+    await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
+    await playground.cluster.run(1000);
+    await expect(sheet).toContainText(/0\.0[1-9]\d of 0\.500/);
+  });
+
   test('sees whose attempt is open, and gets their own back by name', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower } = await begin(playground, { allowed: ['timeout'] });

@@ -296,7 +296,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   return (
     <>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
-      <BudgetUsage view={view} />
+      <BudgetUsage view={view} passedAfterMs={isPassed ? verdict.ms : null} />
       {isBefore && <p className={styles.warning}>{words.before}</p>}
       {rejection !== null && !isBefore && (
         <div className={styles.rejected} role="status">
@@ -348,8 +348,8 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   );
 }
 
-/** Shows the actions and time used so far, and their limits. */
-function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
+/** Shows the actions and time used so far, and their limits. The time stops when the task is passed. */
+function BudgetUsage({ view: { task, mark }, passedAfterMs }: { view: TaskView; passedAfterMs: number | null }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
   const { allowed, most, start } = task;
@@ -362,7 +362,7 @@ function BudgetUsage({ view: { task, mark } }: { view: TaskView }) {
     <div className={styles.small}>
       <p className={styles.counts}>
         <span>{words.actions(actions.length, most.actions)}</span>
-        {ms !== null && <span>{words.time(ms, most.ms)}</span>}
+        {ms !== null && <span>{words.time(passedAfterMs ?? ms, most.ms)}</span>}
       </p>
       <p>
         {words.allowed(
