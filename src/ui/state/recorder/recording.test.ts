@@ -85,6 +85,15 @@ describe('recording', () => {
     expect(sentences()).toHaveLength(1);
   });
 
+  it('removes a notice about the change that is undone, but not an error', async () => {
+    const { page } = await open({ steps: [{ crash: 'S1' }] });
+    await page.first.command({ type: 'crash', node: 'S2' });
+    page.notify('info', 'About the change');
+    page.notify('bad', 'An error');
+    await moveInUndoHistory(page, -1);
+    expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['An error']);
+  });
+
   it('names the time of a manual step', async () => {
     const { sentences } = await open({ network: { mode: 'manual' }, steps: [{ crash: 'S1', at: 200 }] });
     expect(sentences()).toEqual(['Crash S1, at 200 ms']);

@@ -230,6 +230,8 @@ export function moveInUndoHistory(page: PageController, by: -1 | 1): Promise<boo
       return false;
     }
     const show = tryOr(() => findEditedStep(parseRecording(current), parseRecording(text), selected), null) ?? Infinity;
+    // A notice such as "the same run without the bug" describes the version that is being left.
+    for (const { id, tone } of page.store.getState().notices) if (tone === 'info') page.dismissNotice(id);
     setHistory({ versions, version: version + by });
     const isDone = await send(page, { kind: 'edit', text, show });
     if (!isDone) setHistory({ versions, version });
