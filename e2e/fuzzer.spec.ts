@@ -167,3 +167,14 @@ test('the background fuzzer names the broken line, and says when it is fixed', {
     await expect(status).not.toContainText('no failure');
   });
 });
+
+test('a counterexample without progress opens at the suspected line, not at its last event', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  const desk = await EditorPageObject.open(page, HUNT_EVENTS);
+  await desk.toFirstLeader();
+  await desk.change(String.raw`node.leaderId = from;\n  node.resetElectionTimer();`, 'node.leaderId = from;');
+  await page.keyboard.press('ControlOrMeta+Home');
+  await page.getByRole('button', { name: 'A random run fails' }).click({ timeout: 60_000 });
+  await expect(page.getByTestId('found')).toContainText('onAppendEntries');
+  await expect(desk.text.locator('.cm-line', { hasText: 'node.leaderId = from;' })).toBeInViewport();
+});

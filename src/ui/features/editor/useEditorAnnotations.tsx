@@ -114,8 +114,8 @@ export function useEditorAnnotations(density: 'wide' | 'brief'): EditorAnnotatio
     const outcome = trace === null || traced !== all ? null : handlerOutcomeOf(trace);
     const choose = (of: TracedLine, round: number): void =>
       setChoice({ run, rounds: { ...rounds, [of.rounds]: Math.max(1, Math.min(of.rounds, round)) } });
-    // If a failed test points to a line, a highlight on another would accuse correct code.
-    const suspect = given.get('tests')?.lines[0]?.line;
+    // If a failed test or a counterexample points to a line, a highlight on another would accuse correct code.
+    const suspect = [...given.values()].findLast(({ suspectLine }) => suspectLine !== undefined)?.suspectLine;
     const ran = traced.map((each): EditorLineMark => {
       const outcomeText = trace === null || outcome === null ? null : words.lane.outcome(trace.node, outcome);
       const lane = hasInlineValues(each) ? (

@@ -189,12 +189,14 @@ function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounter
   const words = useFuzzerUiTexts();
   const usesPaperRules = useFuzzStore(({ staged }) => staged?.usesPaperRules === true);
   const isCurrent = useEditorState(({ text }) => text === counterexample.run.cluster.code?.text);
+  // Except at the failure, the editor follows the events, so that each key moment shows its own lines.
+  const suspectLine = useClusterState(({ frame }) => (frame.eventCount === counterexample.event ? counterexample.blame?.line : undefined));
   useEffect(() => {
     // Mark lines only while the source is unchanged, because any edit may move them.
     if (!isCurrent) return undefined;
-    setEditorMarks(COLUMN, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} /> });
+    setEditorMarks(COLUMN, { lines: lineMarks(counterexample), head: <LineMarksLegend counterexample={counterexample} />, suspectLine });
     return () => setEditorMarks(COLUMN, null);
-  }, [counterexample, isCurrent]);
+  }, [counterexample, isCurrent, suspectLine]);
   return (
     <>
       <KeyMomentList counterexample={counterexample} />

@@ -30,6 +30,8 @@ export interface EditorLineMarkSet {
   readonly head?: ReactNode;
   /** True to show these marks instead of the lines that ran in the current event, not in addition to them. */
   readonly alone?: boolean;
+  /** The line that is suspected of a failure. The editor scrolls to it, instead of to the current event's main line. */
+  readonly suspectLine?: number | undefined;
 }
 
 /** Describes a document to open in the editor. It is saved across reloads, so its field names are fixed. */

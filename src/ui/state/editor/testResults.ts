@@ -313,7 +313,7 @@ class LiveTestRunner {
     const isStart = open?.place !== undefined && text === open.start;
     const mark = isThere && state.text === text && !isStart ? markOfBlame(finding.blame) : null;
     if (isSameJson(mark, editorStore.getState().marks.get('tests')?.lines[0] ?? null)) return;
-    setEditorMarks('tests', mark && { lines: [mark] });
+    setEditorMarks('tests', mark && { lines: [mark], suspectLine: mark.line });
   }
 }
 
