@@ -165,13 +165,13 @@ test('with everything shown, a lesson’s markers appear in the panels and are c
   await page.goto('./#lesson=figure-8&at=3');
   await expect(question(page)).toContainText(headingOf(figure8, 2));
   await playground.idle();
-  await expect(page.getByText('was here until')).toHaveCount(2);
+  await expect(page.getByText('was entry 2 until')).toHaveCount(2);
   const moments = page.getByRole('group', { name: 'Timeline' }).getByRole('button', { name: /^Moment/ });
   await expect(moments).toHaveText(['1', '2']);
   expect(await accessibilityViolations(page)).toEqual([]);
   await moments.last().click();
   await expect(page.getByTestId('moment-at-S2')).toHaveText('2');
-  await expect(page.getByText('was here until')).toHaveCount(0);
+  await expect(page.getByText('was entry 2 until')).toHaveCount(0);
 
   await scrollToEndOfText(panel(page), keyboardInput);
   await panel(page).getByRole('button', { name: 'Next' }).click();

@@ -73,11 +73,9 @@ const lessonWords = {
   goals: 'Goals',
   /** Labels for the markers that show in the picture what a goal requires. */
   goal: { leader: 'goal: leader', down: 'goal: down', entry: 'goal', committed: 'goal: committed' },
-  /** Labels the entries that a log has lost. Of the `count` lost entries, only `shown` fit on screen. */
-  gone: (count: number, shown: number, until: VirtualMs) =>
-    count === 1
-      ? `was here until ${formatMsAsSeconds(until)}`
-      : `${shown < count ? `${shown} of ${count} entries that ` : ''}were here until ${formatMsAsSeconds(until)}`,
+  /** Labels the entries that a log has lost. They are drawn after the log's end, so the label gives their indexes. */
+  gone: (first: number, last: number, until: VirtualMs) =>
+    `${first === last ? `was entry ${first}` : `were entries ${first}–${last}`} until ${formatMsAsSeconds(until)}`,
   of: 'of',
   /** Shown for a goal that was reached but no longer holds. */
   was: 'This was true earlier, but isn’t any more.',

@@ -129,6 +129,7 @@ function RemovedEntries({
 }) {
   const words = useLessonWords();
   const shown = lost.slice(0, MAX_REMOVED_ENTRIES);
+  const indexes = lost.map(({ entry }) => entry.index);
   const { sizes } = matrix;
   return (
     <div
@@ -138,7 +139,7 @@ function RemovedEntries({
       {shown.map(({ entry }) => (
         <StruckEntry key={entry.index} entry={entry} width={sizes.cell} />
       ))}
-      <p>{words.gone(lost.length, shown.length, lost.at(-1)?.time ?? 0)}</p>
+      <p>{words.gone(Math.min(...indexes), Math.max(...indexes), lost.at(-1)?.time ?? 0)}</p>
     </div>
   );
 }
