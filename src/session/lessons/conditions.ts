@@ -195,3 +195,10 @@ export function buildLessonConditionContext({
     broken: unmaskedInvariants.filter(({ violation }) => violation !== null).map(({ property }) => property),
   };
 }
+
+/** Returns what the pattern `facts` expects of one field, or undefined if it expects nothing of it. */
+export function expectedField(facts: ConditionValuePattern, field: string): ConditionValuePattern | undefined {
+  return typeof facts === 'object' && facts !== null && !Array.isArray(facts)
+    ? (facts as Readonly<Record<string, ConditionValuePattern>>)[field]
+    : undefined;
+}

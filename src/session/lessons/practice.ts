@@ -15,6 +15,7 @@ import {
   matchesExpectedPattern,
   conditionHolds,
   evaluateNumericExpression,
+  expectedField,
   type LessonConditionContext,
   nodeFieldsForConditions,
 } from './conditions.ts';
@@ -154,12 +155,6 @@ function nodePreviews(id: NodeId, facts: ConditionValuePattern, { nodes }: Lesso
 function commitPreviews(facts: ConditionValuePattern, field: string, { nodes }: LessonConditionContext): readonly UnmetGoalPlaceholder[] {
   const index = lowerBoundOf(expectedField(facts, field));
   return index === null || nodes.some(({ commitIndex }) => commitIndex >= index) ? [] : [{ is: 'committed', index }];
-}
-
-function expectedField(facts: ConditionValuePattern, field: string): ConditionValuePattern | undefined {
-  return typeof facts === 'object' && facts !== null && !Array.isArray(facts)
-    ? (facts as Readonly<Record<string, ConditionValuePattern>>)[field]
-    : undefined;
 }
 
 /** Returns the number in a pattern such as `{"least": 2}`, or null if the pattern has no lower bound. */

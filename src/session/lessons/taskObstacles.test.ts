@@ -19,6 +19,10 @@ it.each<[string, string | null, RunCommand[]]>([
   ['keeping-a-leader', 'No link was healed', [{ type: 'heal', links: null }]],
   ['the-disk', null, ['S1', 'S2'].map(restart)],
   ['the-disk', 'One node has stayed down all the time', ['S1', 'S2', 'S3'].map(restart)],
+  ['why-agree-at-all', null, []],
+  ['why-agree-at-all', 'Its client gets OK', [{ type: 'crash', node: 'S1' }]],
+  ['cut-in-two', 'Its client gets OK', [{ type: 'crash', node: 'S1' }]],
+  ['the-limits', 'The client gets OK', [{ type: 'crash', node: 'S1' }]],
   ['nine-nodes', null, ['S2', 'S3', 'S4'].map(cut)],
   ['nine-nodes', 'At most three cuts', ['S2', 'S3', 'S4', 'S5'].map(cut)],
 ])('in %s, the goal that is ruled out is %s', (lesson, goal, commands) => {
@@ -40,9 +44,40 @@ it.each([
   expect(findTampering(task, seen)).toBe(found);
 });
 
-it.each(['what-the-client-sees', 'figure-7'])('%s is a dead end after each miss, and after no solution', (lesson) => {
+it.each([
+  ['cut-in-two', /^It gets OK while/],
+  ['what-the-client-sees', /isn’t Ann’s/],
+  ['figure-7', /^All seven/],
+  ['deaf-leader', /^No node has asked|^S1 has committed no write/],
+  ['lose-a-write', /^S1 has deleted it/],
+  ['majority-lost', /a different entry 2/],
+])('%s is a dead end after each miss, and at no step of a solution', (lesson, goal) => {
   const { task } = attempt(lesson);
-  const isDeadEnd = (steps: readonly ScenarioStep[]) => findRuledOutGoal(task, simulateLessonActions(task.run, task.at, steps)) !== null;
-  expect([[], task.solve, ...task.ways].map(isDeadEnd)).not.toContain(true);
-  expect(task.misses.map(isDeadEnd)).not.toContain(false);
+  const play = (steps: readonly ScenarioStep[]) => simulateLessonActions(task.run, task.at, steps);
+  for (const way of [task.solve, ...task.ways]) {
+    for (let length = 0; length <= way.length; length += 1) expect(findRuledOutGoal(task, play(way.slice(0, length)))).toBeNull();
+  }
+  const misses = task.misses.map(play).filter((seen) => findTampering(task, seen) === null);
+  expect(misses).not.toEqual([]);
+  expect(misses.map((seen) => findRuledOutGoal(task, seen))).toEqual(misses.map(() => expect.stringMatching(goal)));
+});
+
+it.each([
+  ['cut-in-two', /^It gets OK while/],
+  ['the-limits', /^S3 doesn’t have/],
+])('%s is a dead end after only waiting', (lesson, goal) => {
+  const { task } = attempt(lesson);
+  expect(findRuledOutGoal(task, simulateLessonActions(task.run, task.at, [{ kind: 'run', byMs: 2000 }]))).toMatch(goal);
+});
+
+it('figure-8 is a dead end once another entry 2 is committed', () => {
+  const { task, steps } = attempt('figure-8', { type: 'crash', node: 'S1' }, restart('S5'), { type: 'heal', links: null });
+  const andWait = (command: RunCommand): ScenarioStep[] => [
+    { kind: 'command', command },
+    { kind: 'run', byMs: 100 },
+  ];
+  const campaign = andWait({ type: 'campaign', node: 'S5' });
+  const write = andWait({ type: 'propose', to: 'S5', command: { set: ['y', '1'] } });
+  const seen = simulateLessonActions(task.run, task.at, [...steps, ...campaign, ...campaign, ...write]);
+  expect(findRuledOutGoal(task, seen)).toMatch(/the next leader has entry 2/);
 });
