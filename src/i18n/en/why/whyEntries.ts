@@ -66,7 +66,7 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
   doomed: ({ node: id, command, from, last, mine, theirs, by }) => ({
     question: say`Why will ${commandLabel(command)} be overwritten?`,
     answer: say`At index ${index(from)} ${theirs === null ? 'another entry' : say`an entry from ${term(theirs)}`} is committed, but ${node(id)} has one from ${term(mine)} there. ${
-      by === null ? 'The next leader' : node(by)
+      by === null ? say`Any leader that sends entries to ${node(id)}` : node(by)
     } will make ${node(id)} replace ${entries(from, last)}, unless someone rewrites a disk first.`,
     remark: say`No client got OK for it, so no promise is broken.`,
   }),

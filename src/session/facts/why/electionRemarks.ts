@@ -15,8 +15,10 @@ export function splitVoteRemarks(frame: Frame): ExplanationRemark[] {
     countVotes(config, (voter) => votes[voter] === true || mayVoteFor(findNode(frame, voter), id), frame).reached;
   const mayVoteFor = (voter: NodeFrame | null, id: string) =>
     voter !== null && (voter.diskTerm === term && voter.diskVotedFor !== null ? voter.diskVotedFor === id : voter.status !== 'down');
-  const enoughRun = ({ config }: NodeFrame) => countVotes(config, (voter) => findNode(frame, voter)?.status === 'up', frame).reached;
-  const isSplit = candidates.length > 1 && (frame.ledTerm ?? 0) < term && candidates.every(enoughRun) && !candidates.some(canWin);
+  // If no candidate can reach a majority, the election would fail without a rival too.
+  const reachesMajority = ({ id, config }: NodeFrame) =>
+    countVotes(config, (voter) => findNode(frame, voter)?.status === 'up' && canSend(frame, id, voter), frame).reached;
+  const isSplit = candidates.length > 1 && (frame.ledTerm ?? 0) < term && candidates.some(reachesMajority) && !candidates.some(canWin);
   return isSplit ? [{ kind: 'splitVote', term, nodes: candidates.map(({ id }) => id) }] : [];
 }
 

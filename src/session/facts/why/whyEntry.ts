@@ -5,6 +5,7 @@ import type { Message } from '../../../raft/messages.ts';
 import { allVoters } from '../../../raft/members.ts';
 import { paperRules } from '../../../raft/rules.ts';
 import type { ClientId, Entry, LogIndex, NodeId, Term } from '../../../raft/types.ts';
+import type { RunCommand } from '../../../trace/command.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import {
@@ -157,6 +158,9 @@ function uncountedCopyRemarks(frame: Frame, leader: NodeFrame, index: LogIndex):
   return nodes.length === 0 ? [] : [{ kind: 'uncountedCopies', nodes }];
 }
 
+/** The commands that can let a blocked leader commit again. */
+const REPAIRS: readonly RunCommand['type'][] = ['heal', 'partition', 'restart', 'resume'];
+
 /** Builds the chain from the client's request to the expected commit. */
 function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): CauseChainStep[] {
   const { id } = leader;
@@ -168,8 +172,12 @@ function commitChain(frame: Frame, events: EventWindow, leader: NodeFrame, index
     4,
   );
   const commit = findEventForward(events, frame.eventCount, (event) => event.node === id && commitsIndex(event, index));
+  // A recorded commit that comes only after a repair doesn't follow from the present state.
+  const repair = findEventForward(events, frame.eventCount, ({ command }) => command !== null && REPAIRS.includes(command.type));
   const expected =
-    commit === null ? next : [...next, eventCauseLink(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
+    commit === null || (repair !== null && repair.id <= commit.id)
+      ? next
+      : [...next, eventCauseLink(commit, 'expected')].sort((a, b) => (a.time ?? Infinity) - (b.time ?? Infinity));
   return [...buildCauseChain(events, findProposalEvent(frame, events, leader, index), 3), ...expected];
 }
 
@@ -256,7 +264,10 @@ function explainDoomed(frame: Frame, events: EventWindow, node: NodeFrame, entry
       last: lastLogIndex(node),
       mine,
       theirs,
-      by: leader !== null && leader !== node && lastLogIndex(leader) >= from && termAt(leader, from) === theirs ? leader.id : null,
+      by:
+        leader?.progress[node.id] !== undefined && leader !== node && lastLogIndex(leader) >= from && termAt(leader, from) === theirs
+          ? leader.id
+          : null,
     },
     [
       buildRaftRuleEvidence('truncationPoint', 'decides', {

@@ -1,9 +1,12 @@
 // Checks that the "Why?" answers name the reason that matters in awkward elections and commits.
 
 import { expect, it } from 'vitest';
+import { assertDefined } from '../../../base/assert.ts';
 import { renderPlainExplanation } from '../../../i18n/en/why/plainExplanation.testkit.ts';
 import type { RaftOptions } from '../../../raft/types.ts';
 import { ManualTestCluster } from '../../../session/facts/why/manualCluster.testkit.ts';
+import type { Frame } from '../../../session/contract/frame.ts';
+import { explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
 import { Player, WRITE } from '../narration/player.testkit.ts';
@@ -35,6 +38,50 @@ it('calls a vote split once the last vote is cast', async () => {
   await cluster.deliver('RequestVoteReply');
   expect(why(cluster, 'S1')).toMatch(/S2 and S4 said no, because they had already voted.*split between S1 and S2/);
   expect(why(cluster, 'S3')).toContain('split between S1 and S2');
+});
+
+it('doesn’t blame a split vote if no candidate can reach a majority', async () => {
+  const cluster = await ManualTestCluster.of([{}, {}, {}, {}]);
+  await cluster.command({
+    type: 'partition',
+    groups: [
+      ['S1', 'S3'],
+      ['S2', 'S4'],
+    ],
+  });
+  for (const node of ['S1', 'S2']) await cluster.command({ type: 'campaign', node });
+  await cluster.deliver('RequestVote');
+  expect(['S3', 'S4'].map((id) => cluster.page.node(id).votedFor)).toEqual(['S1', 'S2']);
+  expect(why(cluster, 'S3')).not.toContain('split');
+});
+
+it('expects a recorded commit only after the network has healed', async () => {
+  const player = await start(3);
+  const { page } = player;
+  await player.give({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+  await player.give({ type: 'propose', to: 'S1', command: { set: ['x', '1'] } });
+  await player.wait(30);
+  const blocked = page.state.frame;
+  await player.give({ type: 'heal', links: null });
+  const healed = page.state.frame;
+  await player.wait(200);
+  const expectsCommit = (frame: Frame) =>
+    explainEntry(frame, page.state.events, assertDefined(frame.nodes[0], 'S1'), 2)?.chain.some(
+      ({ kind, state }) => kind === 'event' && state === 'expected',
+    );
+  expect([blocked, healed].map(expectsCommit)).toEqual([false, true]);
+});
+
+it('doesn’t say that a leader will repair the log of a node that it has removed', async () => {
+  const player = await start(3);
+  await player.give({ type: 'partition', groups: [['S1'], ['S2', 'S3']] });
+  await player.give({ type: 'propose', to: 'S1', command: { set: ['x', '1'] } });
+  await player.give({ type: 'campaign', node: 'S2' });
+  await player.wait(200);
+  expect(why(player, 'S1', 2)).toContain('S2 will make S1 replace');
+  await player.give({ type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: [] });
+  await player.wait(200);
+  expect(why(player, 'S1', 2)).toContain('Any leader that sends entries to S1 will make S1 replace');
 });
 
 it('says that a voter refused because of its log', async () => {

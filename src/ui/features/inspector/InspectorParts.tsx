@@ -3,6 +3,7 @@
 
 import { type ReactNode, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
+import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
@@ -13,7 +14,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
-import { useCluster, usePage } from '../../state/PageProvider.tsx';
+import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
@@ -184,6 +185,7 @@ function CauseChain({ why }: { why: Explanation }) {
   const { inspector, why: words } = useInspectionWords();
   const page = usePage();
   const cluster = useCluster();
+  const hasClock = useClusterState((state) => timelineAxisOf(state) === 'time');
   const visited = useUiState(({ heldExplanation }) => heldExplanation?.cause);
   const visit = (cause: CauseChainStep, event: EventId | null): void => {
     if (event === null) return 'envelope' in cause ? cluster.select({ kind: 'message', message: cause.envelope.id }) : undefined;
@@ -203,7 +205,9 @@ function CauseChain({ why }: { why: Explanation }) {
         return (
           <li key={i} className={styles.row} data-state={link.state}>
             <Item className={styles.item} aria-current={isVisited} autoFocus={isVisited} onClick={() => visit(link, event)}>
-              <span className={styles.time}>{link.time === null ? '' : inspector.seconds(link.time)}</span>
+              <span className={styles.time}>
+                {hasClock ? link.time !== null && inspector.seconds(link.time) : event !== null && `#${event}`}
+              </span>
               <span className={styles.dot} aria-hidden />
               <span className={styles.text}>
                 {link.state === 'expected' && <span className="spoken">{inspector.expected}</span>}
