@@ -180,6 +180,5 @@ test('the causes in a manual run have event numbers, because its time stands sti
   const playground = await Playground.openDefault(page, './#scenario=stickiness&at=b');
   const { x, y } = await playground.positionOf('S3');
   await page.mouse.click(x, y);
-  await page.getByRole('button', { name: 'Why?', exact: true }).click();
   await expect(page.getByRole('list', { name: 'How it came about' })).toHaveText(/^#\d+S3’s election timer/);
 });

@@ -3,7 +3,7 @@
  * counterexample that it found.
  */
 import { Check, CircleAlert, X } from 'lucide-react';
-import { Fragment, useEffect } from 'react';
+import { Fragment, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { type FuzzCounterexample, markOfBlame } from '../../../fuzzer/fuzzTypes.ts';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -124,6 +124,9 @@ export function CounterexampleColumn() {
   // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
   const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
+  const header = useRef<HTMLElement>(null);
+  // The button that opened the column may be gone. The focus would then return to the editor, which doesn't scroll while it has it.
+  useEffect(() => header.current?.focus({ preventScroll: true }), []);
   const leave = async (): Promise<void> => {
     showEditorColumn(previousColumn);
     if (fuzzStore.getState().staged !== null) await returnToPreviousRun(page);
@@ -131,7 +134,7 @@ export function CounterexampleColumn() {
   return (
     <div className={styles.column} data-testid="found" data-stale={isStale || undefined}>
       <div className={styles.scroll}>
-        <header className={styles.head} aria-live="polite">
+        <header ref={header} tabIndex={-1} data-heading className={styles.head} aria-live="polite">
           <p className={styles.kicker}>{backgroundWords.found}</p>
           <IconButton label={backgroundWords.close} className={styles.close} onClick={() => void leave()}>
             <X size={15} />
