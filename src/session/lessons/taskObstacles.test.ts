@@ -23,6 +23,7 @@ it.each<[string, string | null, RunCommand[]]>([
   ['why-agree-at-all', 'Its client gets OK', [{ type: 'crash', node: 'S1' }]],
   ['cut-in-two', 'Its client gets OK', [{ type: 'crash', node: 'S1' }]],
   ['the-limits', 'The client gets OK', [{ type: 'crash', node: 'S1' }]],
+  ['deaf-leader', 'All three are running, and S1 never crashed', [{ type: 'crash', node: 'S1' }]],
   ['nine-nodes', null, ['S2', 'S3', 'S4'].map(cut)],
   ['nine-nodes', 'At most three cuts', ['S2', 'S3', 'S4', 'S5'].map(cut)],
 ])('in %s, the goal that is ruled out is %s', (lesson, goal, commands) => {
@@ -48,8 +49,8 @@ it.each([
   ['cut-in-two', /^It gets OK while/],
   ['what-the-client-sees', /isn’t Ann’s/],
   ['figure-7', /^All seven/],
-  ['deaf-leader', /^No node has asked|^S1 has committed no write/],
-  ['lose-a-write', /^S1 has deleted it/],
+  ['deaf-leader', /^No node has asked|^S1 has committed nothing new/],
+  ['lose-a-write', /^S1 has deleted a write/],
   ['majority-lost', /a different entry 2/],
 ])('%s is a dead end after each miss, and at no step of a solution', (lesson, goal) => {
   const { task } = attempt(lesson);
