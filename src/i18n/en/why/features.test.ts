@@ -81,7 +81,7 @@ describe('the explanation of a leader during a transfer or membership change', (
     const why = ask(exampleFrame({ S5: { config, configIndex: 19, progress } }), 'S5');
     expect(why.question).toMatchInlineSnapshot(`"Why does S5 need two majorities?"`);
     expect(why.answer).toMatch(/a majority of S3, S4 and S5 and a majority of S1, S2 and S5 have to agree\./);
-    expect(why.answer).toMatch(/That entry has 1 of the 2 copies it needs from the old half, a majority of the new\.$/);
+    expect(why.answer).toMatch(/knows, that entry has 1 of the 2 copies it needs from the old half, a majority of the new\.$/);
     const done = ask(exampleFrame({ S5: { config, configIndex: 18, commitIndex: 18, progress } }), 'S5');
     expect(done.answer).toMatch(/That entry is committed, so S5 moves on to the new members alone\.$/);
   });

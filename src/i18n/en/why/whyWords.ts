@@ -53,22 +53,28 @@ import { commandLabel, entryAnswers } from './whyEntries.ts';
 // Answers about why a node has no vote, and why a joint configuration needs two majorities (paper §6, dissertation chapter 4).
 
 const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
-  joint: ({ node: id, index, config, tally }) => ({
+  joint: ({ node: id, index, config, tally, isInherited, isTransferring }) => ({
     question: say`Why does ${node(id)} need two majorities?`,
     answer: say`The members are changing. Since ${entry(index)} is in the log, ${describeClusterConfig(config)}. ${
       tally === null
-        ? say`That entry is committed, so ${node(id)} moves on to the new members alone.`
-        : say`That entry has ${describeQuorumTally(tally, 'copies')}.`
+        ? isTransferring
+          ? say`That entry is committed, but ${node(id)} appends nothing while it hands over.`
+          : say`That entry is committed, so ${node(id)} moves on to the new members alone${isInherited ? ', once it has committed an entry of its own term' : ''}.`
+        : isInherited
+          ? say`That entry is from an earlier term, so ${node(id)} counts it as committed only with an entry of its own term.`
+          : say`As far as ${node(id)} knows, that entry has ${describeQuorumTally(tally, 'copies')}.`
     }`,
     promise: say`Neither half decides without the other, so the old and the new members can’t elect a leader each.`,
   }),
-  catchesUp: ({ joining, round, target }) => {
+  catchesUp: ({ joining, round, target, isTransferring }) => {
     const behind = joining.filter(({ match }) => match < target);
     const matches = (behind.length > 0 ? behind : joining).map((each) => say`${node(each.node)} has ${each.match}`);
     return {
       question: say`Why ${pluralize(joining.length, 'doesn’t', 'don’t')} ${nodes(joining.map((each) => each.node))} vote yet?`,
-      answer: say`${pluralize(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${joinWithAnd(matches)}.`,
-      remark: say`A voter with an empty log would hold up every commit that needs it.`,
+      answer: isTransferring
+        ? say`The leader is handing over, and doesn’t change the members meanwhile. If it gives up the handover, the change goes on.`
+        : say`${pluralize(joining.length, 'It has', 'They have')} to catch up first. Round ${round} goes up to ${entry(target)}, and as far as the leader knows, ${joinWithAnd(matches)}.`,
+      ...(!isTransferring && { remark: say`A voter with an empty log would hold up every commit that needs it.` }),
     };
   },
   new: ({ node: id }) => ({
@@ -171,6 +177,7 @@ const factLabels: Record<SupportingEvidenceKind, string | ((of: number | string)
   copiesThen: 'copies when it was committed',
   entryTerm: (index) => `log[${index}].term, currentTerm`,
   members: 'members',
+  requestedMembers: 'requested members',
   goesBy: 'it still uses',
   inForceOn: 'used by',
   unsent: 'messages that wait for its disk, never sent',

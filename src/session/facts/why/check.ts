@@ -49,6 +49,7 @@ export type SupportingEvidenceKind =
   | 'copiesThen'
   | 'entryTerm'
   | 'members'
+  | 'requestedMembers'
   | 'goesBy'
   | 'inForceOn'
   | 'unsent'

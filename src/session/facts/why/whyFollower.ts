@@ -14,6 +14,7 @@ import {
   isLinkCut,
   lastDiscardedIndex,
   lastLogIndex,
+  committedTermAt,
   currentLeader,
   findNode,
   termAt,
@@ -96,7 +97,7 @@ function explainNotFollowing(frame: Frame, node: NodeFrame, leader: NodeFrame, b
     [
       because === 'beyond'
         ? buildRaftRuleEvidence('isStale', 'decides', buildNumberComparison(leader.currentTerm, term))
-        : buildRaftRuleEvidence(node.role === 'learner' ? 'sendsHeartbeats' : 'startElection', 'passes'),
+        : buildRaftRuleEvidence(neverCampaigns(node) ? 'sendsHeartbeats' : 'startElection', 'passes'),
       ...electionChanceChecks(frame, node),
     ],
     expectedCampaignLinks(node, true),
@@ -141,7 +142,8 @@ function followerLag(frame: Frame, node: NodeFrame, leader: NodeFrame): Follower
   const last = lastLogIndex(node);
   if (lastLogIndex(leader) < committed) return { of: 'nothing' };
   for (let index = node.commitIndex + 1; index <= Math.min(committed, last); index += 1) {
-    const theirs = termAt(leader, index);
+    // The leader may have compacted the entry.
+    const theirs = termAt(leader, index) ?? committedTermAt(frame, index);
     if (theirs !== null && termAt(node, index) !== theirs) return { of: 'other', from: index, to: last };
   }
   if (last >= committed) return { of: 'word', leaderKnows: leader.commitIndex >= committed };
@@ -209,9 +211,14 @@ function wouldVoteFor(frame: Frame, node: NodeFrame): { readonly reached: readon
   return { reached: reached.map(({ id }) => id), willing: willing.map(({ id }) => id) };
 }
 
-/** Returns what would keep `node` from winning an election now, or null if neither connectivity nor its log would, or it is a learner. */
+/** Returns whether the node is a learner, or isn't a voter according to its own log. */
+function neverCampaigns({ id, role, config, electionAt, isBeingRemoved }: NodeFrame): boolean {
+  return role === 'learner' || (!allVoters(config).includes(id) && electionAt === null && isBeingRemoved !== true);
+}
+
+/** Returns what would keep `node` from winning an election now, or null if neither connectivity nor its log would, or it never campaigns. */
 function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null {
-  if (node.role === 'learner') return null;
+  if (neverCampaigns(node)) return null;
   const { reached, willing } = wouldVoteFor(frame, node);
   const enough = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter)).reached;
   return enough(willing) ? null : enough(reached) ? 'log' : 'reach';
@@ -219,7 +226,7 @@ function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null 
 
 /** Returns the checks that show how many voters the node reaches, and how many would vote for it. */
 function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceLine[] {
-  if (node.role === 'learner') return [buildRaftRuleEvidence('mayCampaign', 'passes')];
+  if (neverCampaigns(node)) return [buildRaftRuleEvidence('mayCampaign', 'passes')];
   const { reached, willing } = wouldVoteFor(frame, node);
   const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
   return [

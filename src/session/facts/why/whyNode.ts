@@ -17,6 +17,7 @@ import {
   lastLogIndex,
   currentLeader,
   findNode,
+  termAt,
 } from '../clusterFacts.ts';
 import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
@@ -89,7 +90,9 @@ function explainByRole(frame: Frame, events: EventWindow, node: NodeFrame): read
         doomed ? entry : null,
         voteless,
       ];
-      return [...decided, listening, doomed ? null : entry, explainVote(frame, events, node)];
+      // A node that is still joining would be no candidate even if it heard nothing.
+      const isMoot = about?.kind === 'catchesUp' && listening?.about.kind === 'follows';
+      return [...decided, isMoot ? null : listening, doomed ? null : entry, explainVote(frame, events, node)];
     }
   }
 }
@@ -126,10 +129,13 @@ function explainRecentDecision(frame: Frame, events: EventWindow, node: NodeFram
   const isRefusal = ({ what }: Note) => refusals.has(what);
   const refused = latest(({ notes }) => notes.some(isRefusal));
   if (refused === null) return null;
-  // The rejection is no longer relevant once the node has accepted something from the same sender.
+  // The rejection is no longer relevant once the node has accepted something from the same sender, or changed its term or vote.
   const from = refused.message?.message.from;
   const since = latest(
-    ({ id, message, notes }) => id > refused.id && message?.message.from === from && notes.some(({ what }) => acceptances.has(what)),
+    ({ id, message, notes, persist }) =>
+      id > refused.id &&
+      (persist.some(({ hardState }) => hardState !== null) ||
+        (message?.message.from === from && notes.some(({ what }) => acceptances.has(what)))),
   );
   if (since !== null) return null;
   const note = refused.notes.find(isRefusal);
@@ -148,13 +154,14 @@ function explainJointConfig(frame: Frame, events: EventWindow, leader: NodeFrame
   const { id, config, configIndex: index, commitIndex } = leader;
   const { tally } = entryReplicationByVoter(frame, events, leader, index);
   const committed = index <= commitIndex;
+  const isInherited = termAt(leader, index) !== leader.currentTerm;
   return makeExplanation(
     frame,
-    { kind: 'joint', node: id, index, config, tally: committed ? null : tally },
+    { kind: 'joint', node: id, index, config, tally: committed ? null : tally, isInherited, isTransferring: leader.transfer !== null },
     [
       buildRaftRuleEvidence('configTakesEffect', 'decides', { config }),
-      buildRaftRuleEvidence('leavesJoint', committed ? 'passes' : 'moot'),
-      buildSupportingFactEvidence('copies', tally, index),
+      buildRaftRuleEvidence('leavesJoint', committed && leader.transfer === null ? 'passes' : 'moot'),
+      ...(isInherited ? [] : [buildSupportingFactEvidence('copies', tally, index)]),
     ],
     inForceSince(frame, events, id, index),
   );
@@ -174,10 +181,12 @@ function explainCatchUp(frame: Frame, events: EventWindow, leader: NodeFrame): E
     .map((peer) => ({ node: peer, match: leader.progress[peer]?.matchIndex ?? 0 }));
   return makeExplanation(
     frame,
-    { kind: 'catchesUp', joining, round, target },
+    { kind: 'catchesUp', joining, round, target, isTransferring: leader.transfer !== null },
     [
-      ...joining.map(({ match }) => buildRaftRuleEvidence('isCaughtUp', 'decides', buildNumberComparison(match, target))),
-      buildSupportingFactEvidence('members', { config: { voters, votersOutgoing: [], learners } }),
+      ...joining.map(({ match }) =>
+        buildRaftRuleEvidence('isCaughtUp', leader.transfer === null ? 'decides' : 'moot', buildNumberComparison(match, target)),
+      ),
+      buildSupportingFactEvidence('requestedMembers', { config: { voters, votersOutgoing: [], learners } }),
     ],
     buildCauseChain(events, findLastDecisionEvent(events, frame.eventCount, leader.id, 'catchUpStarted'), 3),
   );

@@ -235,8 +235,17 @@ export interface MembershipWhyQuestions {
    * Why does this leader need two majorities? `tally` counts the copies of the joint configuration's entry, and is null once that
    * is committed.
    */
-  joint: { node: NodeId; index: LogIndex; config: Configuration; tally: VoteCount | null };
-  catchesUp: { joining: readonly Readonly<{ node: NodeId; match: LogIndex }>[]; round: number; target: LogIndex };
+  joint: {
+    node: NodeId;
+    index: LogIndex;
+    config: Configuration;
+    tally: VoteCount | null;
+    /** True if an earlier leader wrote the entry, so that copies alone don't commit it. */
+    isInherited: boolean;
+    /** True during a leadership transfer, which suspends the change. */
+    isTransferring: boolean;
+  };
+  catchesUp: { joining: readonly Readonly<{ node: NodeId; match: LogIndex }>[]; round: number; target: LogIndex; isTransferring: boolean };
   /** The node has not been added to any configuration yet. */
   new: { node: NodeId };
   /**

@@ -89,8 +89,11 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
   entryTerm: (fact, now, about) =>
     JSON.stringify([leftOperand(fact), rightOperand(fact)]) ===
     JSON.stringify([now.termAt(ofLeader(about), fact.of as number), now.term(ofLeader(about))]),
-  members: (fact, now) =>
-    now.slots.some(({ node }) => node === null || sameMembers(node.config, fact) || (node.change !== null && fact.value !== null)),
+  members: (fact, now) => now.slots.some(({ node }) => node === null || sameMembers(node.config, fact)),
+  requestedMembers: (fact, now) =>
+    now.slots.some(
+      ({ node }) => node?.change && sameMembers({ voters: node.change.voters, votersOutgoing: [], learners: node.change.learners }, fact),
+    ),
   goesBy: (fact, now, about) => sameMembers(now.memory(nodeOf(about)).config, fact),
   inForceOn: ({ value }, now, about) => {
     const at = 'index' in about ? about.index : null;
