@@ -84,6 +84,8 @@ describe('the explanation of a leader during a transfer or membership change', (
     expect(why.answer).toMatch(/knows, that entry has 1 of the 2 copies it needs from the old half, a majority of the new\.$/);
     const done = ask(exampleFrame({ S5: { config, configIndex: 18, commitIndex: 18, progress } }), 'S5');
     expect(done.answer).toMatch(/That entry is committed, so S5 moves on to the new members alone\.$/);
+    const inherited = ask(exampleFrame({ S5: { config, configIndex: 16, commitIndex: 16, progress } }), 'S5');
+    expect(inherited.answer).toMatch(/alone, once it has committed an entry of its own term\.$/);
   });
 });
 
