@@ -90,7 +90,7 @@ function explainByRole(frame: Frame, events: EventWindow, node: NodeFrame): read
         doomed ? entry : null,
         voteless,
       ];
-      // A node that is still joining would be no candidate even if it heard nothing.
+      // A joining node has no vote yet, so "it hears the leader" isn't the reason why it is no candidate.
       const isMoot = about?.kind === 'catchesUp' && listening?.about.kind === 'follows';
       return [...decided, isMoot ? null : listening, doomed ? null : entry, explainVote(frame, events, node)];
     }

@@ -130,7 +130,7 @@ export function useEditorAnnotations(density: 'wide' | 'brief'): EditorAnnotatio
     }
     const stop = stopping?.slip !== undefined && codeRunningOnNode(page, stopping.node, stopping.id) === text ? stopping : null;
     const { slip, node } = stop ?? trace ?? {};
-    // If a failed test blames another line, the line that threw only suffered the consequence.
+    // If a failed test or a counterexample blames another line, the line that threw only suffered the consequence.
     const tone = suspect !== undefined && suspect !== slip?.line ? 'warn' : 'blamed';
     if (slip && node) diagnosticMarks.push(diagnosticMark(slip, text, tone, { stopped: { node, isDown: stop !== null } }));
     return {
