@@ -2,6 +2,9 @@
 import { defineConfig } from 'playwright/test';
 import { browserArguments, findBrowser } from '../tools/browser.mjs';
 import { cacheFolder } from '../tools/bootstrap.mjs';
+import { registerTypeStripping } from '../tools/stripTypes.mjs';
+
+registerTypeStripping();
 
 // The test runner sets CHROMIUM_PATH. When Playwright is called directly, search for a browser in the same way.
 const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
