@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
 import type { ImportedTrace } from './importedTrace.ts';
 import { checkResults, importNamedTexts, importTexts, loadExcerpts, type NamedText, verdictOf } from './read.testkit.ts';
+import { sampleForTestTier } from '../testing/sweep.ts';
 
 const recordings = loadExcerpts('etcdMaintenance.txt');
 const filesOf = (name: string): readonly NamedText[] => assertDefined(recordings.get(name), name);
@@ -79,7 +80,7 @@ describe('a restored cluster', () => {
     expect([trace.clusters.length, violatedIn(trace)]).toEqual([2, []]);
   });
 
-  it.each([0, 1, 2])('has no member that rejoins, wherever log %i is cut', (cut) => {
+  it.each(sampleForTestTier([0, 1, 2], 1))('has no member that rejoins, wherever log %i is cut', (cut) => {
     const files = filesOf('restored');
     const [name, text] = assertDefined(files[cut], 'a file');
     const lines = text.split(/(?<=\n)/);

@@ -15,7 +15,7 @@ async function open(text: string): Promise<TestPage> {
   return page;
 }
 
-it.each(sampleForTestTier(libraryScenarios, 8))(
+it.each(sampleForTestTier(libraryScenarios, 3))(
   '$id: finds no conflict while Raft’s guarantees apply, and no false agreement',
   async ({ text }) => {
     const page = await open(text);

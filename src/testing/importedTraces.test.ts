@@ -138,17 +138,19 @@ describe('check-logs', () => {
     expect(none.map(({ code }) => code)).toEqual([2, 2, 2, 2]);
   });
 
-  it('parses with --expression, and reports an invalid regex or the line on which one times out', async () => {
+  it('parses with --expression, and reports an invalid regex or, in the full tier, the line on which one times out', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'judge-'));
     const file = join(folder, 'own.log');
     try {
       writeFileSync(file, `S1 leads 1\nS2 leads 1\n${'a'.repeat(60)}!\n`);
       const read = await run('--expression', String.raw`(?<node>S\d)|leads (?<term>\d)`, file);
       expect([read.code, (JSON.parse(read.out) as { nodes: unknown[] }).nodes.length]).toEqual([0, 2]);
-      const slow = await run('--expression', String.raw`^(a+)+$|(?<term>\d)`, file);
-      expect([slow.code, slow.out]).toEqual([2, '']);
-      expect(slow.err).toContain('own.log:3: here the expression didn’t come to an end');
       expect((await run('--expression', '(', file)).err).toContain('This is no regular expression: Unterminated group.');
+      for (const endless of chooseByTestTier([], [String.raw`^(a+)+$|(?<term>\d)`])) {
+        const slow = await run('--expression', endless, file);
+        expect([slow.code, slow.out]).toEqual([2, '']);
+        expect(slow.err).toContain('own.log:3: here the expression didn’t come to an end');
+      }
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -70,7 +70,7 @@ describe.each(recordings)('%s', (folder, expected, causes) => {
       keepsLeader: changes.length === 0,
     };
     expect(
-      sampleForTestTier(generateFilteredLogSubsets(files), 6).flatMap((reduced) => findFalseDiagnosisClaims(reduced, truth, changes)),
+      sampleForTestTier(generateFilteredLogSubsets(files), 3).flatMap((reduced) => findFalseDiagnosisClaims(reduced, truth, changes)),
     ).toEqual([]);
   });
 });

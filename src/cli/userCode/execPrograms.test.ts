@@ -43,12 +43,14 @@ function program(then: string): string {
 }
 
 it.each([
-  ['console.log("electing")', 'one JSON object, and wrote this: electing'],
-  ['console.log("electing")', 'Testing was aborted. The last line that S2 read:\n  → {"input":"electionTimeout"'],
-  ['console.log(\'{"sends":[]}\')', 'unknown field, sends. Did you mean send?'],
-])('reports a program that does %s', { timeout: 60_000 }, async (then, sentence) => {
+  [
+    'console.log("electing")',
+    ['one JSON object, and wrote this: electing', 'Testing was aborted. The last line that S2 read:\n  → {"input":"electionTimeout"'],
+  ],
+  ['console.log(\'{"sends":[]}\')', ['unknown field, sends. Did you mean send?']],
+])('reports a program that does %s', { timeout: 60_000 }, async (then, sentences) => {
   const { code, said } = await tested(program(then), ['--stage', 'stand']);
-  expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
+  for (const sentence of sentences) expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
 });
 
 it('kills a program that gives no answer', { timeout: 60_000 }, async () => {

@@ -25,7 +25,7 @@ function replay(text: string | string[]) {
 }
 
 // In the first seeds, entries spread differently in the replay.
-const SEEDS = [11, 14, 111, 350, ...Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => 20 + i)];
+const SEEDS = [11, 14, 111, 350, ...Array.from({ length: chooseByTestTier(1, 60) }, (_, i) => 20 + i)];
 
 it.each(SEEDS)('follows random run %i of a correct Raft to its end, with or without lines for its faults', (seed) => {
   const { text, leaders } = logRandomRun(seed);

@@ -149,7 +149,7 @@ describe('a long-running request', () => {
   });
 });
 
-describe('a run that reaches a limit', () => {
+onlyInFullTier(describe)('a run that reaches a limit', () => {
   it('opens up to the step that failed, and reports the limit', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { mode: 'manual' }, steps };
@@ -164,7 +164,7 @@ describe('a run that reaches a limit', () => {
     expect('update' in end ? end.update.frame.inFlightCount : null).toBe(20_001);
   });
 
-  onlyInFullTier(it)('refuses to advance until a command brings it back under the limit', async () => {
+  it('refuses to advance until a command brings it back under the limit', async () => {
     const steps = [{ campaign: 'S1' }, ...Array.from({ length: 18 }, () => ({ duplicate: {} }))];
     const document = { version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, network: { latencyMs: [10, 10] }, steps };
     await desk.ask({ op: 'scenario', text: JSON.stringify(document) });

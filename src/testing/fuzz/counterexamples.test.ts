@@ -123,7 +123,7 @@ describe('fuzzing user code', () => {
     expect(runToCompletion(recheckCounterexample(find, { text: WHOLE_RAFT }, createLineBlameContext()))).toBeNull();
   });
 
-  it('blames the line in a Raft of another style', () => {
+  onlyInFullTier(it)('blames the line in a Raft of another style', () => {
     const text = raftsByCodingStyle.literal.replace('  var index = args.prevLogIndex;\n', '$&  n.votedFor = undefined;\n');
     const blame = { line: lineWith(text, 'votedFor = undefined'), by: 'change', function: 'onAppendEntries' };
     expect(found({ code: { text } }).blame).toMatchObject(blame);

@@ -17,6 +17,7 @@ import {
   TWO_LEADERS,
   violationKinds,
 } from './live.testkit.ts';
+import { onlyInFullTier } from '../sweep.ts';
 
 const routineLine = (ms: number): string => etcdLine(ms, `served request ${ms}`, 'v3rpc/interceptor.go:1');
 
@@ -142,7 +143,7 @@ describe('the live log buffer', () => {
     expect(overallLogOutcome(trace, verdicts)).toBe('partial');
   });
 
-  it('keeps enough connection errors to show one long absence', () => {
+  onlyInFullTier(it)('keeps enough connection errors to show one long absence', () => {
     const files = sampleTexts('etcd-faults/frozen').map(([name, text], i, all) => {
       const peer = /(\w+) became/.exec(all[2]?.[1] ?? '')?.[1];
       const error = (ms: number): string => etcdLine(ms, `failed to dial ${peer} on stream Message (i/o timeout)`, 'rafthttp/stream.go:1');

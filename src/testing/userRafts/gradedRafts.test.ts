@@ -86,7 +86,7 @@ describe('the expected test fails first for a Raft that', () => {
     ).toBe('violated');
   });
 
-  test.each(sampleForTestTier(raftsWithSubtleMistakes, 2))('$does', (wrong) => {
+  test.each(sampleForTestTier(raftsWithSubtleMistakes, 1))('$does', (wrong) => {
     expect(firstFailureOf(upToItsStage(wrong))?.test).toBe(wrong.firstFailingTest);
   });
 });

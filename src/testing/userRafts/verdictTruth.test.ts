@@ -113,7 +113,7 @@ describe('a test that couldn’t check its condition doesn’t count as passed',
     expect(buildGradeResultJson(judgement, { verbose: false, links: null })).toMatchObject({ passed: true, counts: { passed, skipped } });
   });
 
-  test('a test whose initial entries lack the code’s custom fields is skipped, and reports no data loss', () => {
+  onlyInFullTier(test)('a test whose initial entries lack the code’s custom fields is skipped, and reports no data loss', () => {
     const judgement = judged(heldOutRaftsByStyle['hashicorpLike'] ?? '', 'repair');
     expect(verdictOn(judgement, 'figure7')).toMatchObject({ status: 'skipped', finding: { mismatch: { reason: 'needsOwnEntries' } } });
     expect(printed(judgement)).not.toContain('State Machine Safety');
@@ -179,7 +179,7 @@ describe('among built-in nodes, code with a different message format', () => {
     expect(printed(judgement)).toMatch(/\d+ tests? can’t be judged among built-in nodes/);
   });
 
-  test('still fails for its own mistake, and only for that', () => {
+  onlyInFullTier(test)('still fails for its own mistake, and only for that', () => {
     const text = applySourceReplacements(raftsByCodingStyle.etcdLike, ['r.votedFor === null && r.lead === null', 'r.lead === null']);
     const failed = amongOurs(text, 'stand', 'vote').verdicts.filter(({ status }) => status === 'failed');
     expect(failed.map((each) => each.test)).toEqual(['secondGetsNone']);
@@ -291,7 +291,7 @@ describe('a failure’s severity matches what happened in its run', () => {
   });
 
   test.each([
-    ['skips the first command', 'node.done !== 1', 'losesData'],
+    ...chooseByTestTier([], [['skips the first command', 'node.done !== 1', 'losesData']]),
     ['skips the second command', 'node.done !== 2', 'losesData'],
     ['stops applying', 'node.done < 2', 'noProgress'],
   ])('has another name for lastApplied, and %s', (_, applies, harm) => {

@@ -13,6 +13,7 @@ import { indexLogEvents } from '../eventIndexes.ts';
 import { followVoters } from './loggedVoters.ts';
 import { replayElections, type ElectionReplay } from './replayElections.ts';
 import { extractElectionHistory, type LoggedElectionHistory } from './electionsFromLogs.ts';
+import { sampleForTestTier } from '../../../testing/sweep.ts';
 
 function told(trace: ImportedTrace, moment = Infinity): LoggedElectionHistory {
   const story = runToCompletion(extractElectionHistory({ trace, ...indexLogEvents(trace) }, 0, moment));
@@ -255,7 +256,9 @@ it('cuts both ends of a broken link off from each other', () => {
 });
 
 // In vaultForced, two nodes lead one term.
-it.each([...recordings].filter(([name]) => name !== 'vaultForced'))('elects the logged leaders of "%s", and no others', (_, files) => {
+const replayable = [...recordings].filter(([name]) => name !== 'vaultForced');
+
+it.each(sampleForTestTier(replayable, 6))('elects the logged leaders of "%s", and no others', (_, files) => {
   const trace = importNamedTexts(files);
   const result = replayElections(told(trace, 0));
   expect([leadersHere(result), result.stopped]).toEqual([leadersOf(trace), null]);

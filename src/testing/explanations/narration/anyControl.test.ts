@@ -3,7 +3,7 @@ import { chooseByTestTier } from '../../sweep.ts';
 import { playAnyControls } from './anyControl.testkit.ts';
 import { bugZoo } from '../../../bugs/zoo.ts';
 
-const seeds = Array.from({ length: chooseByTestTier(4, 60) }, (_, i) => i + 1);
+const seeds = Array.from({ length: chooseByTestTier(1, 60) }, (_, i) => i + 1);
 
 // In run 78, a node that is being removed campaigns. In run 260, a removed node times out first.
 it.each([78, 260, ...seeds])('the narration of run %i is true', async (seed) => {

@@ -8,6 +8,7 @@ import { ExplanationCoverage, findFalseClaimsInRun } from './checkRun.ts';
 import { runOfScenario } from './runs.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import transferUnknown from '../../../scenarios/library/transfer-unknown.json' with { type: 'json' };
+import { onlyInFullTier } from '../../sweep.ts';
 
 const cluster = emptyClusterSetup(3, { ...firstVisitSetup.cluster.options, membership: 'single' });
 const removal = { type: 'change', via: 'S2', voters: ['S2', 'S3'], learners: [] } as const;
@@ -48,7 +49,7 @@ it('counts on the election timer of a node whose removal isn’t committed', asy
   );
 });
 
-it('explains a leader that hands over and leaves in one event', () => {
+onlyInFullTier(it)('explains a leader that hands over and leaves in one event', () => {
   const run = runOfScenario(decodeScenario(JSON.stringify(transferUnknown)));
   expect(findFalseClaimsInRun(run, { nodesAndEntries: 1, dryRuns: 1 }, new ExplanationCoverage())).toEqual([]);
 });

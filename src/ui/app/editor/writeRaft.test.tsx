@@ -28,6 +28,7 @@ import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../state
 import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
 import { getSavedCodeDocument } from '../../state/editor/savedSources.ts';
 import { createRenderedPage, stubBrowserGlobals } from '../renderedPage.testkit.tsx';
+import { onlyInFullTier } from '../../../testing/sweep.ts';
 
 // The editor's stores keep their subscribers for good, so this file shares its modules with no other.
 vi.hoisted(() => vi.resetModules());
@@ -112,7 +113,7 @@ it('gives every document its own file name', async () => {
   expect(openDocument().file).toBe(editorWords.homeworkFile);
 });
 
-it('offers a student’s earlier code in a reworded task, until they write something there', async () => {
+onlyInFullTier(it)('offers a student’s earlier code in a reworded task, until they write something there', async () => {
   const columnOf = async (title: string, stage: 'vote' | 'stand'): Promise<string> => {
     await open(writeCodeTaskLink({ title, text: '', stage }).slice(1));
     return html(<HomeworkColumn />);
@@ -205,7 +206,7 @@ describe('the ending', () => {
   });
 });
 
-it('keeps the results of the long tests for the same code in the user’s own Raft', async () => {
+onlyInFullTier(it)('keeps the results of the long tests for the same code in the user’s own Raft', async () => {
   await open('hold-out');
   type(`${FULL_RAFT}// Tested.`);
   await idle();
@@ -217,7 +218,7 @@ it('keeps the results of the long tests for the same code in the user’s own Ra
   expect(await html(<TestsStatus />)).toContain(writeRaftCourseWords.testList.longNotRun);
 });
 
-it('offers to undo the solution until the next edit, also after a visit to another step', async () => {
+onlyInFullTier(it)('offers to undo the solution until the next edit, also after a visit to another step', async () => {
   const { undoSolution } = writeRaftCourseWords.column;
   await open('send');
   showExerciseSolution(findCourseExercise('send') ?? expect.unreachable());
@@ -237,7 +238,7 @@ it('says why a step passes before any edit', async () => {
   expect(await html(<CourseStepColumn />)).not.toContain('already passes');
 });
 
-it('offers no rolling upgrade in an exercise', async () => {
+onlyInFullTier(it)('offers no rolling upgrade in an exercise', async () => {
   await open('vote');
   showExerciseSolution(findCourseExercise('vote') ?? expect.unreachable());
   await idle();

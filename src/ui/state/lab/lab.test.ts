@@ -19,7 +19,7 @@ import type { RunCommand } from '../../../trace/command.ts';
 import { shareUrlHashOf } from '../address/shareLinks.ts';
 import { actInLab, slowDownWhileRebuilding } from './labPlayback.ts';
 import { openLab } from './openLab.ts';
-import { onlyInFullTier } from '../../../testing/sweep.ts';
+import { onlyInFullTier, chooseByTestTier } from '../../../testing/sweep.ts';
 
 class Student {
   readonly page = createPlaygroundPage(new FakeBrowser());
@@ -126,7 +126,7 @@ describe('the raftos lab', () => {
 
   it('shows the same nextIndex probes whenever the old leader is restarted', async () => {
     // The leader's resending of its whole log repeats every five heartbeats.
-    for (let ms = 20; ms < 1900; ms += 145) {
+    for (let ms = 20; ms < 1900; ms += chooseByTestTier(580, 145)) {
       const student = await Student.at('restart');
       await student.wait(ms);
       await student.followHints();
@@ -254,7 +254,7 @@ describe('a user who strays from the lab', () => {
   });
 
   it('reads only true statements after random actions, and can still finish', async () => {
-    for (let seed = 1; seed <= 20; seed += 1) {
+    for (let seed = 1; seed <= chooseByTestTier(5, 20); seed += 1) {
       const random = createPrng(seed);
       const pick = <T>(items: readonly T[]): T => pickRandomElement(random, items);
       const student = await Student.at(pick(labSteps));

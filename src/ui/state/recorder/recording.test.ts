@@ -109,7 +109,7 @@ describe('recording', () => {
     expect(recorderStore.getState().isPicking).toBe(false);
   });
 
-  it('records a lost write so that it is lost with other seeds too', async () => {
+  onlyInFullTier(it)('records a lost write so that it is lost with other seeds too', async () => {
     const { page, state, scenario, results, sentences, loseWrite, verdict } = await open();
     await startRecording(page);
     await loseWrite();
