@@ -2,7 +2,7 @@
 //
 //   node tools/test.mjs quick [--save FILE]   `npm test`: every feature; FILE gets the results
 //   node tools/test.mjs full [--after FILE]   `npm run test:full`: every case; with FILE, only what the quick tier didn't run
-//   node tools/test.mjs check                 the quick tier without the browser tests
+//   node tools/test.mjs check                 every suite that needs no browser, with the quick tier's cases
 //   node tools/test.mjs unit src/raft         one suite; what follows its name goes to its program
 //
 // FULL=1 makes any of them run the full tier's cases.

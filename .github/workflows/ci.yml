@@ -27,7 +27,21 @@ jobs:
       # The runners have Chrome.
       - run: npm test
 
-  # The quick jobs run the static checks and the build. These run every case of the three test suites.
+  style:
+    name: lint, format, imports and dead code
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - run: npm run lint
+      - run: node tools/test.mjs format
+      - run: npm run boundaries
+      - run: npm run deadcode
+
+  # These run every case of the three test suites.
   full:
     name: full tier, ${{ matrix.suite }} ${{ matrix.shard }}
     if: github.event_name == 'pull_request' || github.ref == 'refs/heads/main'
@@ -68,7 +82,7 @@ jobs:
 
   pages:
     if: github.ref == 'refs/heads/main'
-    needs: [quick, full]
+    needs: [quick, style, full]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -12,7 +12,8 @@ import { suites } from './suites.mjs';
 export function planOf(group, cores) {
   const jobs = suites
     .filter(
-      ({ needsBrowser, isFullOnly, framework }) => ({ check: !needsBrowser, quick: !isFullOnly, full: true, added: framework })[group],
+      ({ needsBrowser, isFullOnly, framework }) =>
+        ({ check: !needsBrowser, quick: !isFullOnly, full: true, added: framework ?? isFullOnly })[group],
     )
     .map((suite) => ({ suite, args: group === 'added' && !suite.isFullOnly ? (suite.framework?.addedByFullTier() ?? []) : [] }));
   // Each worker of Vitest imports and compiles the sources again, so the quick tier leaves a core to the other lane instead.

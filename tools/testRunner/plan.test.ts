@@ -28,6 +28,12 @@ test('the "added" plan has the tier-dependent and full-only unit tests, @full br
   expect([added.get('e2e'), added.get('browsers')]).toEqual([['--grep', '@full'], []]);
 });
 
+test('the style checks run in "check" and in "added", but not in "quick"', () => {
+  const styleChecks = ['lint', 'format', 'boundaries', 'deadcode'];
+  const styleChecksIn = (group: Parameters<typeof planOf>[0]) => styleChecks.filter((name) => argumentsBySuite(group).has(name));
+  expect([styleChecksIn('check'), styleChecksIn('added'), styleChecksIn('quick')]).toEqual([styleChecks, styleChecks, []]);
+});
+
 test('check needs no browser, and the quick tier only Chromium', () => {
   const browsersOf = (group: 'check' | 'quick') =>
     planOf(group, 2)
