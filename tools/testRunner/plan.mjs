@@ -4,6 +4,9 @@ import { suites } from './suites.mjs';
 
 /** @typedef {{ suite: import('./suites.mjs').Suite, args: string[] }} Job */
 
+/** Makes Vitest hide the console output of tests that pass. */
+const QUIET = '--silent=passed-only';
+
 /**
  * @param {'check' | 'quick' | 'full' | 'added'} group `added` is what the full tier adds to the quick one
  * @param {number} cores
@@ -16,13 +19,31 @@ export function planOf(group, cores) {
         ({ check: !needsBrowser, quick: !isFullOnly, full: true, added: framework ?? isFullOnly })[group],
     )
     .map((suite) => ({ suite, args: group === 'added' && !suite.isFullOnly ? (suite.framework?.addedByFullTier() ?? []) : [] }));
-  // Each worker of Vitest imports and compiles the sources again, so the quick tier leaves a core to the other lane instead.
-  const workers = group === 'quick' ? [`--maxWorkers=${Math.max(1, cores - 1)}`] : [];
-  const unit = jobs.filter(isUnit).map(({ suite, args }) => ({ suite, args: [...args, ...workers, '--silent=passed-only'] }));
+  if (group === 'quick') return [quickLanes(jobs, cores)];
+  const unit = jobs.filter(isUnit).map((job) => withArguments(job, QUIET));
   const others = jobs.filter((job) => !isUnit(job));
-  if (group === 'quick') return [[unit, others]];
   // The full tier's journeys are long, and would come near their time limits on shared cores.
   return [[unit, others.filter(({ suite }) => !suite.needsBrowser)], [others.filter(({ suite }) => suite.needsBrowser)]];
+}
+
+/**
+ * Splits the quick tier into two lanes that take about equally long on two cores. Each worker of Vitest or Playwright loads and
+ * compiles the sources again, so each lane gets only one there. A second browser would also starve the unit tests, which would
+ * then finish alone, beside an idle core.
+ * @param {Job[]} jobs
+ * @param {number} cores
+ * @returns {Job[][]}
+ */
+function quickLanes(jobs, cores) {
+  const types = jobs.filter(({ suite }) => suite.name === 'types');
+  const unit = jobs.filter(isUnit).map((job) => withArguments(job, `--maxWorkers=${Math.max(1, cores - 1)}`, QUIET));
+  const page = jobs.filter((job) => !isUnit(job) && !types.includes(job));
+  return [[...types, ...unit], page.map((job) => (job.suite.needsBrowser && cores <= 2 ? withArguments(job, '--workers=1') : job))];
+}
+
+/** @param {Job} job @param {string[]} more @returns {Job} */
+function withArguments({ suite, args }, ...more) {
+  return { suite, args: [...args, ...more] };
 }
 
 /** @param {Job} job */

@@ -34,6 +34,15 @@ test('the style checks run in "check" and in "added", but not in "quick"', () =>
   expect([styleChecksIn('check'), styleChecksIn('added'), styleChecksIn('quick')]).toEqual([styleChecks, styleChecks, []]);
 });
 
+test('the quick tier has one worker per lane on two cores, and more on four', () => {
+  const workerOptions = (cores: number) =>
+    planOf('quick', cores)
+      .flat()
+      .map((lane) => lane.flatMap(({ args }) => args.filter((each) => /workers/i.test(each))));
+  expect(workerOptions(2)).toEqual([['--maxWorkers=1'], ['--workers=1']]);
+  expect(workerOptions(4)).toEqual([['--maxWorkers=3'], []]);
+});
+
 test('check needs no browser, and the quick tier only Chromium', () => {
   const browsersOf = (group: 'check' | 'quick') =>
     planOf(group, 2)
