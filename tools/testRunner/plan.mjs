@@ -15,10 +15,10 @@ const QUIET = '--silent=passed-only';
 export function planOf(group, cores) {
   const jobs = suites
     .filter(
-      ({ needsBrowser, isFullOnly, framework }) =>
-        ({ check: !needsBrowser, quick: !isFullOnly, full: true, added: framework ?? isFullOnly })[group],
+      ({ needsBrowser, isLeftOutOfQuick, framework }) =>
+        ({ check: !needsBrowser, quick: !isLeftOutOfQuick, full: true, added: framework ?? isLeftOutOfQuick })[group],
     )
-    .map((suite) => ({ suite, args: group === 'added' && !suite.isFullOnly ? (suite.framework?.addedByFullTier() ?? []) : [] }));
+    .map((suite) => ({ suite, args: group === 'added' && !suite.isLeftOutOfQuick ? (suite.framework?.addedByFullTier() ?? []) : [] }));
   if (group === 'quick') return [quickLanes(jobs, cores)];
   const unit = jobs.filter(isUnit).map((job) => withArguments(job, QUIET));
   const others = jobs.filter((job) => !isUnit(job));

@@ -15,7 +15,7 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @property {string[]} command arguments for Node
  * @property {Record<string, string>} [env]
  * @property {'chromium' | 'others'} [needsBrowser]
- * @property {boolean} [isFullOnly] the quick tier doesn't run it; `npm run check` does, unless it needs a browser
+ * @property {boolean} [isLeftOutOfQuick] the full tier runs it, and so does `npm run check` unless it needs a browser
  * @property {string} [tests] what it runs when no file is named
  * @property {Framework} [framework] without one, the suite is a single test: its exit code
  *
@@ -96,25 +96,25 @@ export const suites = [
     // Node 20 can't read its configuration by itself.
     command: ['--import', 'tsx', bin('oxlint/bin/oxlint'), '--deny-warnings'],
     env: goHeap,
-    isFullOnly: true,
+    isLeftOutOfQuick: true,
   },
   {
     name: 'format',
     what: 'formatting, with Oxfmt',
     command: [bin('oxfmt/bin/oxfmt'), '--check'],
-    isFullOnly: true,
+    isLeftOutOfQuick: true,
   },
   {
     name: 'boundaries',
     what: 'import rules between folders',
     command: ['--import', 'tsx', tool('boundaries.ts')],
-    isFullOnly: true,
+    isLeftOutOfQuick: true,
   },
   {
     name: 'deadcode',
     what: 'files, exports and packages that are unused',
     command: [bin('knip/bin/knip.js'), '--config', 'tools/knip.json', '--cache', '--cache-location', join(cacheFolder, 'knip')],
-    isFullOnly: true,
+    isLeftOutOfQuick: true,
   },
   {
     name: 'build',
@@ -139,7 +139,7 @@ export const suites = [
     command: [bin('playwright/cli.js'), 'test', '--config', 'e2e/browsers.config.ts'],
     tests: '(everywhere|sandbox|reducedMotion).spec.ts',
     needsBrowser: 'others',
-    isFullOnly: true,
+    isLeftOutOfQuick: true,
     framework: playwright,
   },
 ];
