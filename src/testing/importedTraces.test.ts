@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../base/resumable.ts';
 import { checkLogsCommand } from '../cli/commands/checkLogs.ts';
 import { runWith } from '../cli/parser/command.testkit.ts';
@@ -138,22 +138,26 @@ describe('check-logs', () => {
     expect(none.map(({ code }) => code)).toEqual([2, 2, 2, 2]);
   });
 
-  it('parses with --expression, and reports an invalid regex or, in the full tier, the line on which one times out', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'judge-'));
-    const file = join(folder, 'own.log');
-    try {
+  describe('--expression', () => {
+    let file = '';
+    beforeAll(() => {
+      const folder = mkdtempSync(join(tmpdir(), 'judge-'));
+      file = join(folder, 'own.log');
       writeFileSync(file, `S1 leads 1\nS2 leads 1\n${'a'.repeat(60)}!\n`);
+      return () => rmSync(folder, { recursive: true });
+    });
+
+    it('parses lines with a regex, and reports an invalid one', async () => {
       const read = await run('--expression', String.raw`(?<node>S\d)|leads (?<term>\d)`, file);
       expect([read.code, (JSON.parse(read.out) as { nodes: unknown[] }).nodes.length]).toEqual([0, 2]);
       expect((await run('--expression', '(', file)).err).toContain('This is no regular expression: Unterminated group.');
-      for (const endless of chooseByTestTier([], [String.raw`^(a+)+$|(?<term>\d)`])) {
-        const slow = await run('--expression', endless, file);
-        expect([slow.code, slow.out]).toEqual([2, '']);
-        expect(slow.err).toContain('own.log:3: here the expression didn’t come to an end');
-      }
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    });
+
+    onlyInFullTier(it)('reports the line on which a regex times out', async () => {
+      const slow = await run('--expression', String.raw`^(a+)+$|(?<term>\d)`, file);
+      expect([slow.code, slow.out]).toEqual([2, '']);
+      expect(slow.err).toContain('own.log:3: here the expression didn’t come to an end');
+    });
   });
 
   it('reads only the range --from to --to, and explains an invalid range', async () => {
