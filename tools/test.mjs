@@ -15,6 +15,7 @@ import { planOf } from './testRunner/plan.mjs';
 import { prepareSuite } from './testRunner/prerequisites.mjs';
 import { ProgressDisplay } from './testRunner/progress.mjs';
 import { runSuite } from './testRunner/runSuite.mjs';
+import { describeSelection, describeUnknownFile } from './testRunner/selection.mjs';
 import { suites } from './testRunner/suites.mjs';
 import { failureText, describeSkippedTests, suiteLine, formatTimings, listFailedTests } from './testRunner/summary.mjs';
 import { mergeTierResults, isFailed, skipsAsFailures, totalLine } from './testRunner/tally.mjs';
@@ -22,12 +23,16 @@ import { mergeTierResults, isFailed, skipsAsFailures, totalLine } from './testRu
 /** @typedef {import('./testRunner/suites.mjs').Suite} Suite */
 /** @typedef {import('./testRunner/tally.mjs').TestResult} TestResult */
 
+const QUICK_TIER_NOTE = 'This was the quick tier. `npm run check` has the style checks, and `npm run test:full` every test.';
+
 const groups = ['quick', 'full', 'check'];
 const [which = 'quick', ...extra] = process.argv.slice(2);
 const single = suites.find(({ name }) => name === which);
 if (single === undefined && !groups.includes(which)) {
   giveUp(`There is no suite "${which}"; there are ${[...groups, ...suites.map(({ name }) => name)].join(', ')}.`);
 }
+const unknownFile = single === undefined ? null : describeUnknownFile(single, extra);
+if (unknownFile !== null) giveUp(unknownFile);
 const { save, after } = single === undefined ? groupOptions() : {};
 const isFull = which === 'full' || process.env.FULL === '1';
 const quickResults = after === undefined ? [] : savedResults(after);
@@ -77,7 +82,10 @@ const all = mergeTierResults(quickResults, results);
 const forbidsSkips = isFull && (single === undefined || extra.every((argument) => argument.startsWith('--shard')));
 const leftOut = single === undefined || forbidsSkips || missingBrowsers.length > 0 ? describeSkippedTests(missingBrowsers, all) : null;
 const lines = [
-  ...(single === undefined ? formatTimings(runs, (performance.now() - started) / 1000) : []),
+  ...(single === undefined
+    ? formatTimings(runs, (performance.now() - started) / 1000)
+    : runs.flatMap((each) => describeSelection(each, extra, isFull))),
+  ...(group === 'quick' && single === undefined && save === undefined ? [QUICK_TIER_NOTE] : []),
   ...new Set(all.flatMap(({ warning }) => warning ?? [])),
   ...(leftOut === null ? [] : [forbidsSkips ? `${leftOut} In the full tier that is a failure.` : leftOut]),
 ];

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { cacheFolder, root } from '../bootstrap.mjs';
 import { measureProcessorTime } from './processorTime.mjs';
-import { withExitCode } from './tally.mjs';
+import { commandFor } from './selection.mjs';
+import { isFailed, withExitCode } from './tally.mjs';
 
 /**
  * @typedef {object} SuiteRun
@@ -56,7 +57,10 @@ export async function runSuite(suite, { args, env, onOutput }) {
     });
   });
 
-  const results = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
+  const reported = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
+  const results = reported.map((result) =>
+    isFailed(result) && result.filter !== undefined ? { ...result, rerun: commandFor(suite, [result.filter], env.FULL === '1') } : result,
+  );
   const seconds = (performance.now() - started) / 1000;
   return { suite, results: withExitCode(results, exitCode, suite.name), output, seconds, processorSeconds: stopMeasuring() };
 }

@@ -24,6 +24,7 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @property {(report: any) => import('./tally.mjs').TestResult[]} results
  * @property {(output: string, job: { args: string[], isFull: boolean }) => string} progress how far it is, from its output so far
  * @property {(output: string) => string[]} failures a line for each test or file that has failed so far
+ * @property {() => string[]} files the test files of both tiers, relative to the project's root
  * @property {() => string[]} addedByFullTier arguments that select the tests that the full tier adds or enlarges
  */
 
@@ -35,10 +36,13 @@ const linesOf = (/** @type {string} */ output, /** @type {RegExp} */ pattern) =>
 let cachedUnitTestFiles;
 
 function unitTestFiles() {
-  cachedUnitTestFiles ??= ['src', 'tools']
-    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)))
-    .filter(isTestFile);
+  cachedUnitTestFiles ??= ['src', 'tools'].flatMap(pathsIn).filter(isTestFile);
   return cachedUnitTestFiles;
+}
+
+/** @param {string} folder */
+function pathsIn(folder) {
+  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path));
 }
 
 const isTestFile = (/** @type {string} */ path) => /\.test\.tsx?$/.test(path);
@@ -53,6 +57,7 @@ const vitest = {
     return `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} of ${total} files`;
   },
   failures: (output) => linesOf(output, /^ ❯ (\S+ \(\d+ test.*\)).*\n/gm),
+  files: unitTestFiles,
   addedByFullTier: () =>
     unitTestFiles().filter((path) => isFullOnlyFile(path) || /\/sweep\.ts';$/m.test(readFileSync(join(root, path), 'utf8'))),
 };
@@ -66,6 +71,7 @@ const playwright = {
     return total === undefined ? 'starting' : `${countOf(output, /^ +(✓|ok|✘|x|-) +\d+ \[/gm)} of ${total} tests`;
   },
   failures: (output) => linesOf(output, /^ +[✘x] +\d+ (\[.*)\n/gm),
+  files: () => pathsIn('e2e').filter((path) => path.endsWith('.spec.ts')),
   addedByFullTier: () => ['--grep', '@full'],
 };
 

@@ -1,7 +1,5 @@
 // Formats the summary that the test runner prints for finished suites.
 
-import { join, sep } from 'node:path';
-import { root } from '../bootstrap.mjs';
 import { isFailed, totalLine } from './tally.mjs';
 
 /** @typedef {import('./runSuite.mjs').SuiteRun} SuiteRun */
@@ -71,10 +69,17 @@ export function describeSkippedTests(browsers, results) {
   return parts.length === 0 ? null : `Left out: ${parts.join(', and ')}.`;
 }
 
-/** @param {TestResult[]} results @returns {string[]} lines that name the first tests that failed; none if no test did */
+/** @param {TestResult[]} results @returns {string[]} lines that name the first tests that failed, and how to rerun them; none if no test did */
 export function listFailedTests(results) {
-  const names = results.filter(isFailed).map(({ id }) => id.replace(join(root, sep), '').replace(/\n.*/s, ''));
-  if (names.length === 0) return [];
-  const more = names.length > MAX_FAILED_TESTS ? [`  and ${names.length - MAX_FAILED_TESTS} more`] : [];
-  return ['Failed:', ...names.slice(0, MAX_FAILED_TESTS).map((name) => `  ✘ ${name}`), ...more];
+  const failed = results.filter(isFailed);
+  if (failed.length === 0) return [];
+  const listed = failed.slice(0, MAX_FAILED_TESTS);
+  const more = failed.length > listed.length ? [`  and ${failed.length - listed.length} more`] : [];
+  const commands = [...new Set(listed.flatMap(({ rerun }) => rerun ?? []))];
+  return [
+    'Failed:',
+    ...listed.map(({ id }) => `  ✘ ${id.replace(/\n.*/s, '')}`),
+    ...more,
+    ...(commands.length === 0 ? [] : ['To run them again:', ...commands.map((command) => `  ${command}`)]),
+  ];
 }

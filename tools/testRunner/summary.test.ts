@@ -1,6 +1,4 @@
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../bootstrap.mjs';
 import { suites } from './suites.mjs';
 import { describeSkippedTests, listFailedTests } from './summary.mjs';
 
@@ -44,9 +42,15 @@ test('the progress total includes full-only test files only in the full tier', (
 });
 
 test('the summary names at most ten failed tests, each on one line', () => {
-  const failed = Array.from({ length: 12 }, (_, i) => ({ id: `${join(root, 'a.test.ts')} case ${i}\nmore`, outcome: 'failed' as const }));
+  const failed = Array.from({ length: 12 }, (_, i) => ({ id: `a.test.ts case ${i}\nmore`, outcome: 'failed' as const }));
   const passed = { id: 'b', outcome: 'passed' } as const;
   expect(listFailedTests([passed])).toEqual([]);
   expect(listFailedTests([passed, ...failed.slice(0, 1)])).toEqual(['Failed:', '  ✘ a.test.ts case 0']);
   expect(listFailedTests(failed).slice(10)).toEqual(['  ✘ a.test.ts case 9', '  and 2 more']);
+});
+
+test('the summary gives each command that reruns failed tests once', () => {
+  const rerun = 'npm run unit -- a.test.ts';
+  const failed = ['a', 'b'].map((id) => ({ id, outcome: 'failed' as const, rerun }));
+  expect(listFailedTests(failed)).toEqual(['Failed:', '  ✘ a', '  ✘ b', 'To run them again:', `  ${rerun}`]);
 });

@@ -1,13 +1,16 @@
 // Reads the reports of Vitest and Playwright and adds them up. These are plain functions, so that the rule "nothing that went
 // wrong may look right" is itself tested: a suite that crashed, or ran nothing, counts as one failure.
 
-import { basename } from 'node:path';
+import { basename, relative } from 'node:path';
+import { root } from '../bootstrap.mjs';
 
 /**
  * @typedef {object} TestResult
  * @property {string} id the same for a test in both tiers
  * @property {'passed' | 'failed' | 'skipped'} outcome
  * @property {string} [file] the name of its file; a suite that is one command has none
+ * @property {string} [filter] the argument that selects the test, or at least its file
+ * @property {string} [rerun] for a failed test, the command that runs it again
  * @property {number} [seconds] by the clock
  * @property {string} [warning] why the test checked less than usual, from a Playwright annotation of the type `warning`
  */
@@ -19,15 +22,17 @@ import { basename } from 'node:path';
 export function resultsOfVitest(report) {
   return (report?.testResults ?? []).flatMap((/** @type {any} */ { name = '', status, assertionResults = [] }) => {
     const file = basename(name);
+    const filter = relative(root, name).replaceAll('\\', '/');
     /** @type {TestResult[]} */
     const results = assertionResults.map((/** @type {any} */ test) => ({
-      id: `${name} ${test.fullName}`,
+      id: `${filter} › ${test.fullName}`,
       outcome: outcomeOfVitest(test.status),
       file,
+      filter,
       seconds: (test.duration ?? 0) / 1000,
     }));
     // A file that fails without a failed test didn't load, or broke in a hook.
-    return status === 'failed' && !results.some(isFailed) ? [...results, { id: name, outcome: 'failed', file }] : results;
+    return status === 'failed' && !results.some(isFailed) ? [...results, { id: filter, outcome: 'failed', file, filter }] : results;
   });
 }
 
@@ -42,15 +47,19 @@ function outcomeOfVitest(status) {
  * @returns {TestResult[]}
  */
 export function resultsOfPlaywright(report) {
-  /** @type {(suite: any) => any[]} */
-  const specsOf = (suite) => [...(suite?.specs ?? []), ...(suite?.suites ?? []).flatMap(specsOf)];
+  /** Lists the tests at any depth, each with the titles of its file, its groups and itself. @type {(suite: any, outer: string[]) => any[]} */
+  const specsOf = (suite, outer) => [
+    ...(suite?.specs ?? []).map((/** @type {any} */ spec) => ({ ...spec, titles: [...outer, spec.title] })),
+    ...(suite?.suites ?? []).flatMap((/** @type {any} */ inner) => specsOf(inner, [...outer, inner.title])),
+  ];
   /** @type {Record<string, TestResult['outcome']>} */
   const outcomes = { expected: 'passed', skipped: 'skipped' };
-  const tests = specsOf(report).flatMap(({ file = '', title, tests }) =>
+  const tests = specsOf(report, []).flatMap(({ file = '', line, titles, tests }) =>
     tests.map((/** @type {any} */ { projectName, status, results, annotations }) => ({
-      id: `${projectName} ${file} ${title}`,
+      id: `[${projectName}] ${titles.join(' › ')}`,
       outcome: outcomes[status] ?? 'failed',
       file: basename(file),
+      filter: `${file}:${line}`,
       seconds: (results?.[0]?.duration ?? 0) / 1000,
       warning: annotations?.find((/** @type {any} */ { type }) => type === 'warning')?.description,
     })),

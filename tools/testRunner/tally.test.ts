@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { root } from '../bootstrap.mjs';
 import {
   mergeTierResults,
   resultsOfPlaywright,
@@ -58,6 +60,11 @@ describe("Vitest's report", () => {
     expect(totalLine(resultsOfVitest({ testResults: [{ status: 'failed', assertionResults }] }))).toBe('2 passed, 1 failed, 2 skipped');
   });
 
+  test('names a test by its path in the project', () => {
+    const file = { name: join(root, 'src', 'a.test.ts'), assertionResults: [{ status: 'failed', fullName: 'adds up' }] };
+    expect(resultsOfVitest({ testResults: [file] })).toMatchObject([{ id: 'src/a.test.ts › adds up', filter: 'src/a.test.ts' }]);
+  });
+
   test('a file that does not load is a failure', () => {
     expect(totalLine(resultsOfVitest({ testResults: [{ status: 'failed', assertionResults: [] }] }))).toBe('0 passed, 1 failed');
   });
@@ -73,4 +80,13 @@ test('a browser test that passed keeps its warning', () => {
   const annotations = [{ type: 'slow' }, { type: 'warning', description: 'Only the layout was compared.' }];
   const suites = [{ specs: [{ tests: [{ status: 'expected', annotations }] }] }];
   expect(resultsOfPlaywright({ suites })).toMatchObject([{ outcome: 'passed', warning: 'Only the layout was compared.' }]);
+});
+
+test('browser tests with the same title are told apart by their groups', () => {
+  const specs = [{ file: 'a.spec.ts', line: 7, title: 'plays', tests: [{ projectName: 'desktop', status: 'unexpected' }] }];
+  const suites = [{ title: 'a.spec.ts', suites: ['by mouse', 'by keyboard'].map((title) => ({ title, specs })) }];
+  expect(resultsOfPlaywright({ suites })).toMatchObject([
+    { id: '[desktop] a.spec.ts › by mouse › plays', filter: 'a.spec.ts:7' },
+    { id: '[desktop] a.spec.ts › by keyboard › plays' },
+  ]);
 });
