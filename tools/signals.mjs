@@ -36,7 +36,7 @@ function runAsChild() {
 }
 
 /** An npm script that is this command: `npx raft-playground`, or one of a clone. With `&`, a user's script means to leave it running. */
-const OWN_SCRIPT = /^['"]?raft-playground['"]?(?: [^&]*)?$|^node tools\/(?:start|cli|dev)\.mjs/;
+const OWN_SCRIPT = /^['"]?raft-playground['"]?(?: [^&]*)?$|^node tools\/(?:start|cli|dev|test)\.mjs/;
 
 /**
  * npm runs a command through `sh -c`, and passes SIGTERM on to that shell only. Debian's shell then ends and leaves the command running,

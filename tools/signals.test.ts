@@ -63,7 +63,7 @@ onlyInFullTier(describe.runIf(process.platform === 'linux'))('as PID 1', () => {
   });
 });
 
-it.skipIf(process.platform === 'win32').each(['node tools/start.mjs', "'raft-playground'"])(
+it.skipIf(process.platform === 'win32').each(['node tools/start.mjs', 'node tools/test.mjs quick', "'raft-playground'"])(
   'the script %s exits when the shell that npm runs it in is killed',
   async (script) => {
     // A second command keeps every shell from replacing itself with the first.
@@ -71,3 +71,14 @@ it.skipIf(process.platform === 'win32').each(['node tools/start.mjs', "'raft-pla
     expect(await endOf(shell, () => shell.kill('SIGTERM'))).toEqual([null, '']);
   },
 );
+
+it.skipIf(process.platform === 'win32')('SIGTERM to the test runner also ends the suites that it runs', async () => {
+  const suite = JSON.stringify({ name: 'busy', command: [busy] });
+  const runner = command(
+    'runner.mjs',
+    `const { runSuite } = await import(${JSON.stringify(new URL('./testRunner/runSuite.mjs', import.meta.url).href)});
+     await runSuite(${suite}, { args: [], env: {} }); console.log('went on');`,
+  );
+  const child = spawn(process.execPath, [runner]);
+  expect(await endOf(child, () => child.kill('SIGTERM'))).toEqual([143, '']);
+});

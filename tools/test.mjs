@@ -11,6 +11,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureInstalled, giveUp } from './bootstrap.mjs';
+import { endOnSignals } from './signals.mjs';
 import { planOf } from './testRunner/plan.mjs';
 import { prepareSuite } from './testRunner/prerequisites.mjs';
 import { ProgressDisplay } from './testRunner/progress.mjs';
@@ -24,6 +25,8 @@ import { mergeTierResults, isFailed, skipsAsFailures, totalLine } from './testRu
 /** @typedef {import('./testRunner/tally.mjs').TestResult} TestResult */
 
 const QUICK_TIER_NOTE = 'This was the quick tier. `npm run check` has the style checks, and `npm run test:full` every test.';
+
+await endOnSignals();
 
 const groups = ['quick', 'full', 'check'];
 const [which = 'quick', ...extra] = process.argv.slice(2);

@@ -2,6 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { cacheFolder, root } from '../bootstrap.mjs';
@@ -37,9 +38,16 @@ export async function runSuite(suite, { args, env, onOutput }) {
   const started = performance.now();
   const child = spawn(process.execPath, [...suite.command, ...(reporting?.args ?? []), ...tests, ...args], {
     cwd: root,
-    env: { ...process.env, ...suite.env, ...reporting?.env, ...env },
+    // The programs that tests start aren't npm's script, and must not act as if they were (see signals.mjs).
+    env: { ...process.env, npm_lifecycle_script: undefined, ...suite.env, ...reporting?.env, ...env },
     stdio: ['ignore', stream, stream],
   });
+  const terminate = () => {
+    // On SIGINT, Playwright also closes its browsers and its server. Other running suites get their turn before the exit.
+    child.kill('SIGINT');
+    setImmediate(() => process.exit(128 + constants.signals.SIGTERM));
+  };
+  process.on('SIGTERM', terminate);
   const stopMeasuring = child.pid === undefined ? () => null : measureProcessorTime(child.pid);
   let output = '';
   for (const source of [child.stdout, child.stderr]) {
@@ -56,6 +64,7 @@ export async function runSuite(suite, { args, env, onOutput }) {
       resolve(1);
     });
   });
+  process.off('SIGTERM', terminate);
 
   const reported = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
   const results = reported.map((result) =>
