@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../bootstrap.mjs';
@@ -23,6 +24,13 @@ it('a mistyped file is reported, also beside one that exists', () => {
     'There is no test file "src/raft/comit.test.ts".',
   );
   expect(describeUnknownFile(e2e, ['tiem.spec.ts:48'])).toBe('There is no test file "tiem.spec.ts".');
+});
+
+it('the runner fails without running any test if one of the named files is mistyped', () => {
+  const args = [join(root, 'tools/test.mjs'), 'unit', 'src/raft/rules.test.ts', 'src/raft/comit.test.ts'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect([status, stdout]).toEqual([1, '']);
+  expect(stderr).toContain('There is no test file "src/raft/comit.test.ts".');
 });
 
 it('a file of another suite gets that suite’s command', () => {
