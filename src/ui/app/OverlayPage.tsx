@@ -40,7 +40,7 @@ export function OverlayPage({ shows }: { shows: OverlayPageName }) {
   }, [page, shows]);
   useEffect(() => {
     const stops = [
-      page.first.store.subscribe((now, before) => now.setup !== before.setup && closeForNewRun()),
+      page.first.store.subscribe((now, before) => now.openedAs !== before.openedAs && closeForNewRun()),
       page.store.subscribe(
         (now, before) => now.compared !== before.compared && (now.compared === null ? closeForNewRun() : revealOpenedRun()),
       ),

@@ -177,10 +177,11 @@ class EditorSync {
     this.#job.abort();
     this.#job = new AbortController();
     const { signal } = this.#job;
+    const { hash } = browserHistoryWriter;
     const rest = new Promise((resolve) => setTimeout(resolve, afterMs));
     editorSyncStore.setState({ busy: true });
     void runAsPendingOperation(this.#page.store, () =>
-      rest.then(() => (signal.aborted ? undefined : this.#check(remakes, signal))),
+      rest.then(() => (signal.aborted ? undefined : this.#check(remakes, hash, signal))),
     ).finally(() => this.#finish(signal));
   }
 
@@ -189,7 +190,8 @@ class EditorSync {
     if (work === this.#job.signal) editorSyncStore.setState({ busy: false });
   }
 
-  async #check(remakes: boolean, signal: AbortSignal): Promise<void> {
+  /** @param hashAtEdit the URL hash at the time of the edit */
+  async #check(remakes: boolean, hashAtEdit: string, signal: AbortSignal): Promise<void> {
     const { open, text } = editorStore.getState();
     const { code } = this.#page.first.store.getState().setup.cluster;
     if (open === null || code === undefined) return;
@@ -211,8 +213,8 @@ class EditorSync {
         previousSource: before?.ran === true && code.rule === undefined ? before.text : null,
         rerunAtEvent: remadeAt,
       });
-      // A link in the address bar no longer describes this run.
-      browserHistoryWriter.replaceHash(editorUrlHash() ?? '');
+      // A link in the address bar no longer describes this run. By now, the user may have opened another document or address.
+      if (browserHistoryWriter.hash === hashAtEdit) browserHistoryWriter.replaceHash(editorUrlHash(open) ?? '');
     }
     open.kept.markAsRun(text);
     if (!signal.aborted) editorStore.setState({ lastValidSource: text });

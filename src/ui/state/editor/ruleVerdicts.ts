@@ -12,7 +12,8 @@ import { startJob } from '../../../session/sandbox/jobs.ts';
 import { editorStore, registerFailedTestPlayback } from './editorStore.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
-import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, type CodePreviewRun } from './previewRuns.ts';
+import { isOverlayPageShown, screenStore } from '../mode.ts';
+import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, waitForChosenRun, type CodePreviewRun } from './previewRuns.ts';
 import { findCourseExercise, saveExercisePassed, type RuleExerciseRef } from './exercises.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
@@ -33,6 +34,8 @@ const ruleStore = createStore<RuleState>(() => initialState);
 class LiveRuleGrader {
   readonly #page: PageController;
   #job = new AbortController();
+  /** True if the user left the exercise before the run for their latest source was shown. It is shown when they return. */
+  #isRunOutdated = false;
 
   constructor(page: PageController) {
     this.#page = page;
@@ -42,12 +45,18 @@ class LiveRuleGrader {
         void this.#scheduleGrading(DEBOUNCE_MS);
       } else if (now.text !== before.text) void this.#scheduleGrading(DEBOUNCE_MS);
     });
+    const regradeIfOutdated = (): void => {
+      if (this.#isRunOutdated) void this.#scheduleGrading(DEBOUNCE_MS);
+    };
+    page.watchRuns({ beforeSwitch: () => undefined, opened: regradeIfOutdated });
+    screenStore.subscribe(regradeIfOutdated);
     void this.#scheduleGrading(DEBOUNCE_MS);
   }
 
   /** Grades the open exercise from scratch. Resolves as soon as its first run is on the stage, or to false if none could be shown. */
   begin(): Promise<boolean> {
     ruleStore.setState(initialState);
+    this.#isRunOutdated = false;
     return this.#scheduleGrading(0, true);
   }
 
@@ -66,19 +75,26 @@ class LiveRuleGrader {
     if (open === null || place?.is !== 'rule') return Promise.resolve(false);
     return runAsPendingOperation(this.#page.store, async () => {
       await new Promise((resolve) => setTimeout(resolve, afterMs));
-      const isHere = opens || this.#page.first.store.getState().setup.cluster.code?.rule === place.exercise.rule;
-      if (signal.aborted || !isHere) return false;
+      if (signal.aborted || (!opens && this.#hasLeft(place.exercise.rule))) return false;
+      this.#isRunOutdated = false;
       if (ruleStore.getState().place !== place.id) ruleStore.setState({ ...initialState, place: place.id });
-      const isShown = await this.#grade(place, text, signal);
+      const isShown = await this.#grade(place, text, signal, opens);
       if (isShown || signal.aborted || ruleStore.getState().scene !== null) return isShown;
       // The saved source is half-written, so show the run for the exercise's initial source.
       const end = await startJob('rule', { rule: place.exercise.rule, text: open.start, shown: null }, { signal });
-      return end.is === 'done' && end.result.is === 'unwritten' && this.#show(end.result.scene, signal);
+      return end.is === 'done' && end.result.is === 'unwritten' && this.#show(end.result.scene, signal, opens);
     });
   }
 
+  /** Returns true if the user doesn't see a run of `rule`, and then marks the exercise's run as outdated. */
+  #hasLeft(rule: string | undefined): boolean {
+    const hasLeft = isOverlayPageShown() || this.#page.first.store.getState().setup.cluster.code?.rule !== rule;
+    this.#isRunOutdated ||= hasLeft;
+    return hasLeft;
+  }
+
   /** Grades `text` and resolves after the first verdict. Fuzzing continues afterwards and may update it. */
-  #grade(place: RuleExerciseRef, text: string, signal: AbortSignal): Promise<boolean> {
+  #grade(place: RuleExerciseRef, text: string, signal: AbortSignal, opens: boolean): Promise<boolean> {
     return new Promise((resolve) => {
       let shown: string | null | undefined;
       const onVerdict = (verdict: NonNullable<RuleState['verdict']>): void => {
@@ -86,7 +102,9 @@ class LiveRuleGrader {
         if (verdict.is === 'right') saveExercisePassed(place.id, text);
         registerFailedTestPlayback(verdict.is === 'wrong' ? () => void this.play() : null);
         if (!('scene' in verdict)) return resolve(false);
-        if (verdict.scene.name !== shown) resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal)));
+        const isOpening = opens && shown === undefined;
+        if (verdict.scene.name !== shown)
+          resolve(runAsPendingOperation(this.#page.store, () => this.#show(verdict.scene, signal, isOpening)));
         shown = verdict.scene.name;
       };
       trustCode(text);
@@ -98,9 +116,11 @@ class LiveRuleGrader {
     });
   }
 
-  async #show(scene: RuleExampleRun, signal: AbortSignal): Promise<boolean> {
+  /** Shows `scene`. Unless that `opens` the exercise, it replaces only a visible run of the same rule. */
+  async #show(scene: RuleExampleRun, signal: AbortSignal, opens: boolean): Promise<boolean> {
     const run = await stageRunOf(scene);
-    if (signal.aborted) return false;
+    if (!opens) await waitForChosenRun();
+    if (signal.aborted || (!opens && this.#hasLeft(scene.run.cluster.code?.rule))) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
     return isCodePreviewShown(this.#page, run) || showCodePreviewRun(this.#page, run);

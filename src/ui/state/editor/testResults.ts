@@ -33,6 +33,7 @@ import { regressionTestStore } from './regressionTests.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { editorSyncStore } from './editorSync.ts';
 import { loadWords } from '../language.tsx';
+import { isOverlayPageShown, screenStore } from '../mode.ts';
 import {
   attachPreviewStory,
   createDemoClusterRun,
@@ -40,6 +41,7 @@ import {
   isCodePreviewUnmodified,
   playCodePreviewRun,
   showCodePreviewRun,
+  waitForChosenRun,
   type CodePreviewRun,
 } from './previewRuns.ts';
 import { findCourseExercise, saveExercisePassed } from './exercises.ts';
@@ -169,6 +171,7 @@ class LiveTestRunner {
     const update = (): void => this.#update();
     editorSyncStore.subscribe(update);
     regressionTestStore.subscribe(update);
+    screenStore.subscribe(update);
     editorStore.subscribe(
       (now, before) =>
         (now.open !== before.open || now.column !== before.column || now.lastValidSource !== before.lastValidSource) && update(),
@@ -293,10 +296,13 @@ class LiveTestRunner {
     if (state.result === null || lastValidSource === null || lastValidSource === this.#stagedSource || lastValidSource !== state.text)
       return;
     this.#stagedSource = lastValidSource;
-    if (!isCodePreviewUnmodified(this.#page)) return;
     const run = await runOfTest(displayedTestOf(state));
     const { cluster } = await loadWords('write');
-    if (verdictStore.getState().of !== state.of) return;
+    await waitForChosenRun();
+    if (verdictStore.getState().of !== state.of || this.#stagedSource !== lastValidSource) return;
+    // Opening a run would close the overlay page, so try again once the user has closed it.
+    if (isOverlayPageShown()) this.#stagedSource = '';
+    if (isOverlayPageShown() || !isCodePreviewUnmodified(this.#page)) return;
     const isAtWork = [cluster.all, cluster.one(STUDENT_CODE_NODE_ID)].includes(this.#page.toSavedRun()?.title ?? '');
     if (run !== null && !isCodePreviewShown(this.#page, run)) await this.#show(() => showCodePreviewRun(this.#page, run));
     else if (run !== null) attachPreviewStory(this.#page, run);
