@@ -42,7 +42,7 @@ async function openRuleAfterAnother(page: Page): Promise<EditorPageObject> {
 /** Checks that the run uses `WRONG_QUORUM`, with which a candidate's own vote elects it. */
 async function expectRunWithWrongQuorum(page: Page): Promise<void> {
   await expect(page.locator('[data-verdict=wrong]')).toBeVisible();
-  await expect(page.getByText('S1 leads term 1.')).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Cluster of 4 nodes' }).getByRole('button', { name: /^S1, leader, term 1/ })).toBeVisible();
 }
 
 /** Opens Explore, checks that it stays open when `verdict` arrives, and closes it. */
