@@ -1,4 +1,4 @@
-/** Browser tests of going elsewhere just after an edit, while the editor still reruns or grades the code. */
+/** Browser tests of going elsewhere while the editor still checks, reruns or grades the code. */
 import { courseStepInstructions } from '../src/i18n/en/courseTasks.ts';
 import { EditorPageObject, STUDENT_VOTE_HANDLER } from './support/editorPage.ts';
 import { mouseInput } from './support/lessons.ts';
@@ -155,5 +155,37 @@ test.describe('a late verdict', { tag: '@full' }, () => {
     await editor.write(WRONG_QUORUM);
     await releaseBehindExplore(editor, verdict);
     await expectRunWithWrongQuorum(page);
+  });
+});
+
+test.describe('an exercise that opens late', { tag: '@full' }, () => {
+  /** Skips to the next exercise and leaves the editor while that exercise waits for `job`. */
+  async function skipAndLeave({ page, playground, text }: EditorPageObject, job: string): Promise<void> {
+    const reply = await holdRepliesTo(page, job);
+    await page.getByRole('button', { name: 'Skip' }).click();
+    await reply.arrived();
+    await page.getByRole('button', { name: 'Leave' }).click();
+    await expect(text).toBeHidden();
+    await reply.release();
+    await playground.idle();
+    await expect(page).not.toHaveURL(/#write/);
+    await expect(text).toBeHidden();
+  }
+
+  test('doesn’t undo Leave, if it is a rule', async ({ page }) => {
+    await skipAndLeave(await openRuleAfterAnother(page), 'rule');
+    await page.evaluate(() => history.back());
+    await expect(page).toHaveURL(/quorumSize$/);
+    await expect(page.getByRole('heading', { name: 'How many nodes are a majority?' })).toBeVisible();
+  });
+
+  test('doesn’t undo Leave, if it is a step with saved code', async ({ page }) => {
+    const editor = await openVoteStep(page);
+    await editor.write(VOTES_FOR_ANYONE);
+    await expect(page.locator('[data-tests=failed]')).toBeVisible();
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await expectStep(page, 'count');
+    await editor.playground.idle();
+    await skipAndLeave(editor, 'checkCode');
   });
 });

@@ -26,7 +26,7 @@ import { editorSyncStore } from '../../state/editor/editorSync.ts';
 import { findCourseExercise, saveExerciseProgress } from '../../state/editor/exercises.ts';
 import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../state/editor/openEditor.ts';
 import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
-import { getSavedCodeDocument } from '../../state/editor/savedSources.ts';
+import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
 import { createRenderedPage, stubBrowserGlobals } from '../renderedPage.testkit.tsx';
 import { onlyInFullTier } from '../../../testing/sweep.ts';
 
@@ -254,6 +254,17 @@ it('colours keywords, function names and literals', () => {
 
 it('says where a mistake comes from even if nobody reported it', () => {
   expect(writeRaftCourseWords.rule.source({ system: 'raftos' })).not.toBe('');
+});
+
+it('stays out of the editor if the user leaves while their edited Raft is being checked', async () => {
+  await open('vote');
+  getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT).replace(`${WHOLE_RAFT}// Edited.\n`, 'version');
+  vi.mocked(jobs.startJob).mockImplementationOnce(async (job, input) => {
+    await leaveEditor(page);
+    return jobs.startJob(job, input);
+  });
+  expect(await openEditor(page)).toBe(false);
+  expect(page.first.store.getState().setup.cluster.code).toBeUndefined();
 });
 
 it('ends in the editor if that is opened again before Leave has finished', async () => {

@@ -20,6 +20,7 @@ import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSy
 import { triedTaskLink } from '../homework/draftStore.ts';
 import { showOverlayPage } from '../mode.ts';
 import { navigateNow, revealOpenedRun } from '../navigation.ts';
+import { watchForLaterRun } from './chosenRun.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
 
@@ -50,11 +51,13 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   await waitForPreviews('editor');
   getEditorRunSync(page);
   showEditorColumn(null);
+  const hasChosenAnother = watchForLaterRun(page);
   const saved = openEditorDocument(toOpen);
   const { text: now, versions } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the latest version that did.
   const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
   const text = now === WHOLE_RAFT || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
+  if (hasChosenAnother()) return false;
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     saved.markAsRun(each);

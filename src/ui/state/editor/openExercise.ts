@@ -32,6 +32,7 @@ import { showStage } from '../frameParts.ts';
 import { getTestRunner, testsColumnOfExercise, buildDemoRun } from './testResults.ts';
 import { getRuleGrader } from './ruleVerdicts.ts';
 import { createDemoClusterRun, showCodePreviewRun } from './previewRuns.ts';
+import { watchForLaterRun } from './chosenRun.ts';
 import {
   type CourseExercise,
   findCourseExercise,
@@ -91,13 +92,14 @@ async function openStep(page: PageController, { id, step }: Extract<CourseExerci
 
 async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec, writes: readonly string[]): Promise<boolean> {
   getEditorRunSync(page);
+  const hasChosenAnother = watchForLaterRun(page);
   const saved = openEditorDocument(toOpen);
   showEditorColumn(testsColumnOfExercise(toOpen.place));
   const { text: now } = saved.store.getState();
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
   const text = now === toOpen.start || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
-  // A second click on Next may have opened another document during the check.
-  if (editorStore.getState().open?.kept !== saved) return false;
+  // During the check, the user may have left the editor, or opened another document with a second click on Next.
+  if (hasChosenAnother() || editorStore.getState().open?.kept !== saved) return false;
   saved.markAsRun(text);
   getTestRunner(page);
   const shows = async (each: string): Promise<boolean> => showCodePreviewRun(page, await buildDemoRun(each));

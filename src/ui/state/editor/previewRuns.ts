@@ -13,8 +13,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { type ClusterUserCode, type Run, RUN_VERSION } from '../../../trace/run.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { loadWords } from '../language.tsx';
-import { navigationStore } from '../navigation.ts';
-import { isPreviewOpening, previewRun, previewStore, waitForPreviews } from '../runPreview.ts';
+import { previewRun, previewStore } from '../runPreview.ts';
 
 export interface CodePreviewRun {
   readonly title: string;
@@ -58,27 +57,6 @@ export function showCodePreviewRun(page: PageController, preview: CodePreviewRun
     if (failure === null) attachPreviewStory(page, preview);
     else if (isOwn) page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
-  });
-}
-
-/**
- * Resolves once no navigation is in progress and no trial is opening. A preview that follows a verdict must wait for this, and then
- * check which run is open. Otherwise it would replace the run that the user has just chosen.
- */
-export async function waitForChosenRun(): Promise<void> {
-  await navigationStore.getState().historyHandled;
-  while (navigationStore.getState().current !== null || isPreviewOpening('experiment')) {
-    await waitForPreviews('experiment');
-    if (navigationStore.getState().current !== null) await nextNavigationChange();
-  }
-}
-
-function nextNavigationChange(): Promise<void> {
-  return new Promise((resolve) => {
-    const unsubscribe = navigationStore.subscribe(() => {
-      unsubscribe();
-      resolve();
-    });
   });
 }
 

@@ -13,7 +13,8 @@ import { editorStore, registerFailedTestPlayback } from './editorStore.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
 import { isOverlayPageShown, screenStore } from '../mode.ts';
-import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, waitForChosenRun, type CodePreviewRun } from './previewRuns.ts';
+import { isCodePreviewShown, playCodePreviewRun, showCodePreviewRun, type CodePreviewRun } from './previewRuns.ts';
+import { waitForChosenRun, watchForLaterRun } from './chosenRun.ts';
 import { findCourseExercise, saveExercisePassed, type RuleExerciseRef } from './exercises.ts';
 
 /** The delay after a keystroke: longer than the gap between two keys, and shorter than the pause between two words. */
@@ -36,6 +37,8 @@ class LiveRuleGrader {
   #job = new AbortController();
   /** True if the user left the exercise before the run for their latest source was shown. It is shown when they return. */
   #isRunOutdated = false;
+  /** Says whether the user has opened another run since the exercise began to open. */
+  #hasChosenAnother = (): boolean => false;
 
   constructor(page: PageController) {
     this.#page = page;
@@ -57,6 +60,7 @@ class LiveRuleGrader {
   begin(): Promise<boolean> {
     ruleStore.setState(initialState);
     this.#isRunOutdated = false;
+    this.#hasChosenAnother = watchForLaterRun(this.#page);
     return this.#scheduleGrading(0, true);
   }
 
@@ -120,7 +124,7 @@ class LiveRuleGrader {
   async #show(scene: RuleExampleRun, signal: AbortSignal, opens: boolean): Promise<boolean> {
     const run = await stageRunOf(scene);
     if (!opens) await waitForChosenRun();
-    if (signal.aborted || (!opens && this.#hasLeft(scene.run.cluster.code?.rule))) return false;
+    if (signal.aborted || (opens ? this.#hasChosenAnother() : this.#hasLeft(scene.run.cluster.code?.rule))) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
     return isCodePreviewShown(this.#page, run) || showCodePreviewRun(this.#page, run);

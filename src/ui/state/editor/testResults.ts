@@ -41,9 +41,9 @@ import {
   isCodePreviewUnmodified,
   playCodePreviewRun,
   showCodePreviewRun,
-  waitForChosenRun,
   type CodePreviewRun,
 } from './previewRuns.ts';
+import { waitForChosenRun } from './chosenRun.ts';
 import { findCourseExercise, saveExercisePassed } from './exercises.ts';
 
 /** The node that runs the student's code while the others run the built-in Raft. */

@@ -1,0 +1,40 @@
+/** Keeps the editor's background work from replacing a run that the user has chosen in the meantime. */
+import type { PageController } from '../../../session/contract/page.ts';
+import { navigationStore } from '../navigation.ts';
+import { isPreviewOpening, waitForPreviews } from '../runPreview.ts';
+
+/**
+ * Resolves once no navigation is in progress and no trial is opening. A preview that follows a verdict must wait for this, and then
+ * check which run is open. Otherwise it would replace the run that the user has just chosen.
+ */
+export async function waitForChosenRun(): Promise<void> {
+  await navigationStore.getState().historyHandled;
+  while (navigationStore.getState().current !== null || isPreviewOpening('experiment')) {
+    await waitForPreviews('experiment');
+    if (navigationStore.getState().current !== null) await nextNavigationChange();
+  }
+}
+
+/** The number of navigations that have started to open something. */
+let navigationCount = 0;
+navigationStore.subscribe(({ current }, before) => {
+  if (current?.phase === 'open' && current !== before.current) navigationCount += 1;
+});
+
+/**
+ * Returns a function that says whether the user has navigated to another run since this call. Check it before opening a run that took
+ * a while to prepare, so that it doesn't replace their later choice.
+ */
+export function watchForLaterRun({ first: { store } }: PageController): () => boolean {
+  const before = { navigationCount, openedAs: store.getState().openedAs };
+  return () => navigationCount !== before.navigationCount && store.getState().openedAs !== before.openedAs;
+}
+
+function nextNavigationChange(): Promise<void> {
+  return new Promise((resolve) => {
+    const unsubscribe = navigationStore.subscribe(() => {
+      unsubscribe();
+      resolve();
+    });
+  });
+}
