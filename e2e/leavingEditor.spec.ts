@@ -147,6 +147,7 @@ test.describe('a late verdict', { tag: '@full' }, () => {
     await editor.write(VOTES_FOR_ANYONE);
     await releaseBehindExplore(editor, verdict);
     await expect(editor.strip).toContainText('S2 replies to S3’s request for a vote');
+    await expect(editor.playground.headline).toHaveText('Test result: S3 won the election.');
   });
 
   test('on a rule doesn’t close Explore, and its run appears afterwards', async ({ page }) => {

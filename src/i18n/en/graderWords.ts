@@ -96,7 +96,7 @@ function formatReasons({ fields, preVotes }: MessageFormatDifference): RichText[
   ];
 }
 
-/** The expected and the actual behaviour in a failed test. The second is also the page's headline, so it must make sense alone. */
+/** The expected and the actual behaviour in a failed test. The second is also in the page's headline, so it must make sense alone. */
 type ExpectedAndActual = readonly [should: RichText, did: RichText];
 
 const hasMajority = ({ holders, size }: { holders: number; size: number }): boolean => holders * 2 > size;
@@ -281,6 +281,19 @@ function findingReason({ test, status }: TestVerdict, finding: TestFailureDetail
   return isOfRule ? specTestWords[test][1] : explainGeneralFailure(finding);
 }
 
+/**
+ * Returns the headline for the event that a finding blames. A sentence about another node describes the outcome, which the cluster
+ * diagram may not show yet at that event.
+ */
+function findingHeadline(verdict: TestVerdict): RichText {
+  const did = findingText(verdict)?.did ?? [];
+  if (verdict.finding === null || verdict.finding.node === null) return did;
+  const { mismatch, node: blamed } = verdict.finding;
+  const isAboutCandidate = mismatch.kind === 'vote' && (mismatch.wanted || mismatch.isRecorded !== true);
+  const subject = isAboutCandidate ? mismatch.candidate : 'node' in mismatch ? mismatch.node : blamed;
+  return subject === blamed ? did : joinTexts([say`Test result:`, did]);
+}
+
 function findingText(verdict: TestVerdict): TestFailureText | null {
   const { test, finding } = verdict;
   if (finding === null) return null;
@@ -371,6 +384,7 @@ export const graderWords = {
   /** Returns a test's title. A regression test has its own name, which is used instead. */
   titleOf: ({ test, name }: TestVerdict): string => name ?? title(test),
   finding: findingText,
+  headline: findingHeadline,
   /** The headings of a finding's three parts. */
   headings: { should: 'Expected', did: 'What happened', why: 'Why it matters' },
   counts,

@@ -135,6 +135,19 @@ describe('a verdict', () => {
     expect(comparesLengths.split('\n')[(verdict?.finding?.line ?? 0) - 1]).toContain('lastLogIndex >= myLastIndex');
   });
 
+  test('has a headline that presents another node’s state as the outcome, because the blamed event comes before it', () => {
+    const verdict = failed(judged(comparesLengths, within('vote')))[0] ?? expect.unreachable();
+    const finding = verdict.finding ?? expect.unreachable();
+    const headline = (mismatch = finding.mismatch): string =>
+      plainText(graderWords.headline({ ...verdict, finding: { ...finding, mismatch } }));
+    const vote = { kind: 'vote', node: 'S2', candidate: 'S3', wanted: false, logs: null } as const;
+    expect(headline()).toBe('Test result: S1 didn’t win, though it needed only S2’s vote.');
+    expect(headline({ ...vote, isRecorded: false })).toBe('Test result: S3 won the election.');
+    expect(headline({ ...vote, isRecorded: true })).toBe('S2 voted for S3.');
+    expect(headline({ kind: 'commitIndex', node: 'S1', wanted: 2, got: 1 })).toBe('Test result: S1’s commitIndex is 1.');
+    expect(headline({ kind: 'commitIndex', node: 'S2', wanted: 2, got: 1 })).toBe('S2’s commitIndex is 1.');
+  });
+
   test('has expected, actual and reason texts without JSON, and the reason doesn’t repeat the severity', () => {
     const verdicts = failed(judged(mistake('commits old terms by counting'), within('forgotten')));
     expect(verdicts.map(({ finding }) => finding?.harm)).toContain('losesData');

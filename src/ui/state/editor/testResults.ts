@@ -151,7 +151,7 @@ async function runOfTest(verdict: TestVerdict | null): Promise<CodePreviewRun | 
   if (verdict === null || verdict.finding === null) return null;
   const { run, event } = verdict.finding;
   const words = await loadWords('ownTests');
-  return { title: words.titleOf(verdict), run, event, failure: plainText(words.finding(verdict)?.did ?? []) };
+  return { title: words.titleOf(verdict), run, event, failure: plainText(words.headline(verdict)) };
 }
 
 /** Verdicts arrive one at a time, and are batched for this long before the column re-renders. */
