@@ -4,8 +4,8 @@ import { navigationStore } from '../navigation.ts';
 import { isPreviewOpening, waitForPreviews } from '../runPreview.ts';
 
 /**
- * Resolves once no navigation is in progress and no trial is opening. A preview that follows a verdict must wait for this, and then
- * check which run is open. Otherwise it would replace the run that the user has just chosen.
+ * Resolves once no navigation is in progress and no experiment's trial is opening. A preview that follows a verdict must wait for
+ * this, and then check which run is open. Otherwise it would replace the run that the user has just chosen.
  */
 export async function waitForChosenRun(): Promise<void> {
   await navigationStore.getState().historyHandled;
@@ -13,6 +13,15 @@ export async function waitForChosenRun(): Promise<void> {
     await waitForPreviews('experiment');
     if (navigationStore.getState().current !== null) await nextNavigationChange();
   }
+}
+
+function nextNavigationChange(): Promise<void> {
+  return new Promise((resolve) => {
+    const unsubscribe = navigationStore.subscribe(() => {
+      unsubscribe();
+      resolve();
+    });
+  });
 }
 
 /** The number of navigations that have started to open something. */
@@ -27,14 +36,6 @@ navigationStore.subscribe(({ current }, before) => {
  */
 export function watchForLaterRun({ first: { store } }: PageController): () => boolean {
   const before = { navigationCount, openedAs: store.getState().openedAs };
+  // A run that opens late for an earlier navigation doesn't count, and neither does a navigation that keeps the run.
   return () => navigationCount !== before.navigationCount && store.getState().openedAs !== before.openedAs;
-}
-
-function nextNavigationChange(): Promise<void> {
-  return new Promise((resolve) => {
-    const unsubscribe = navigationStore.subscribe(() => {
-      unsubscribe();
-      resolve();
-    });
-  });
 }

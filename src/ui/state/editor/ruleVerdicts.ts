@@ -79,7 +79,7 @@ class LiveRuleGrader {
     if (open === null || place?.is !== 'rule') return Promise.resolve(false);
     return runAsPendingOperation(this.#page.store, async () => {
       await new Promise((resolve) => setTimeout(resolve, afterMs));
-      if (signal.aborted || (!opens && this.#hasLeft(place.exercise.rule))) return false;
+      if (signal.aborted || (!opens && this.#postponeIfLeft(place.exercise.rule))) return false;
       this.#isRunOutdated = false;
       if (ruleStore.getState().place !== place.id) ruleStore.setState({ ...initialState, place: place.id });
       const isShown = await this.#grade(place, text, signal, opens);
@@ -90,8 +90,8 @@ class LiveRuleGrader {
     });
   }
 
-  /** Returns true if the user doesn't see a run of `rule`, and then marks the exercise's run as outdated. */
-  #hasLeft(rule: string | undefined): boolean {
+  /** If the user doesn't see a run of `rule`, postpones showing the next one until they return. Returns true in that case. */
+  #postponeIfLeft(rule: string | undefined): boolean {
     const hasLeft = isOverlayPageShown() || this.#page.first.store.getState().setup.cluster.code?.rule !== rule;
     this.#isRunOutdated ||= hasLeft;
     return hasLeft;
@@ -120,11 +120,11 @@ class LiveRuleGrader {
     });
   }
 
-  /** Shows `scene`. Unless that `opens` the exercise, it replaces only a visible run of the same rule. */
+  /** Shows `scene`. `opens` is true for an exercise's first run. A later one replaces only a visible run of the same rule. */
   async #show(scene: RuleExampleRun, signal: AbortSignal, opens: boolean): Promise<boolean> {
     const run = await stageRunOf(scene);
     if (!opens) await waitForChosenRun();
-    if (signal.aborted || (opens ? this.#hasChosenAnother() : this.#hasLeft(scene.run.cluster.code?.rule))) return false;
+    if (signal.aborted || (opens ? this.#hasChosenAnother() : this.#postponeIfLeft(scene.run.cluster.code?.rule))) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
     return isCodePreviewShown(this.#page, run) || showCodePreviewRun(this.#page, run);
