@@ -12,7 +12,8 @@ import { editorStore, goToLine } from '../../state/editor/editorStore.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { overrideSlideNavigation } from '../../state/presenting/presentation.ts';
-import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../../state/editor/openExercise.ts';
+import { showRuleExerciseSolution, showExerciseSolution } from '../../state/editor/openExercise.ts';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 import { getTestRunner, displayedTestOf } from '../../state/editor/testResults.ts';
 import { getRuleGrader } from '../../state/editor/ruleVerdicts.ts';
 import { type CourseExercise, adjacentExerciseId, exerciseProgressOf } from '../../state/editor/exercises.ts';
@@ -93,7 +94,7 @@ function PresentedPlace({ place, onNotes }: NotesReceiver & { place: CourseExerc
   useEffect(() => {
     const go = async (by: 1 | -1): Promise<void> => {
       const id = adjacentExerciseId(place.id, by);
-      if (id !== null) await openExercise(page, id);
+      if (id !== null) await navigateToExercise(page, id);
     };
     return overrideSlideNavigation({
       next: () => (undos.length < beats.length ? setUndos([...undos, beats[undos.length]?.act?.()]) : go(1)),

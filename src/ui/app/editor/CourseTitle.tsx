@@ -14,7 +14,7 @@ import {
   ruleExerciseIds,
   useExerciseProgress,
 } from '../../state/editor/exercises.ts';
-import { openExercise } from '../../state/editor/openExercise.ts';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 import { getTestRunner, STUDENT_CODE_NODE_ID } from '../../state/editor/testResults.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { showOverlayPage } from '../../state/mode.ts';
@@ -67,13 +67,13 @@ function Title({
   const at = part.ids.findIndex((id) => id === open.id);
   const adjacent = ([-1, 1] as const).flatMap((by) => {
     const id = adjacentExerciseId(open.id, by);
-    return id === null ? [] : [{ label: words.adjacent(by), run: () => void openExercise(page, id) }];
+    return id === null ? [] : [{ label: words.adjacent(by), run: () => void navigateToExercise(page, id) }];
   });
   const entries = parts.map((each) => ({
     label: each.name,
     checked: each === part,
     ...(each.ids.every((id) => (id === open.id ? isSolved : progress[id]?.done === true)) ? { shortcut: words.done } : {}),
-    run: () => void openExercise(page, firstUnsolvedExercise(each.ids)),
+    run: () => void navigateToExercise(page, firstUnsolvedExercise(each.ids)),
   }));
   return (
     <OpenRunTitle

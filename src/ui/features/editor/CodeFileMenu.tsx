@@ -9,12 +9,12 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { chooseFiles } from '../../state/files.ts';
 import { type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { openCodeFile, downloadSource, openEditor, copyToMyRaft, resetSource } from '../../state/editor/openEditor.ts';
+import { openCodeFile, downloadSource, copyToMyRaft, resetSource } from '../../state/editor/openEditor.ts';
 import { SHARED_CODE_DOCUMENT_NAME } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { CodeDiffView } from './CodeConsentDialog.tsx';
-import { navigateToExercise } from '../../state/lazyModes.ts';
+import { navigateToEditor, navigateToExercise } from '../../state/lazyModes.ts';
 import styles from './CodeFileMenu.module.css';
 
 export function CodeFileMenu() {
@@ -27,7 +27,7 @@ export function CodeFileMenu() {
   if (open === null) return null;
   const others: MenuEntry[] = [
     ...(isRule ? [] : [{ label: words.take, detail: words.takeDetail, run: () => void copyToMyRaft(page) }]),
-    { label: words.toMine, run: () => void openEditor(page) },
+    { label: words.toMine, run: () => void navigateToEditor(page) },
   ];
   const exercises: MenuEntry[] = [
     { label: invitation.oneRule, run: () => void navigateToExercise(page, 'rule') },

@@ -16,7 +16,7 @@ import { IconButton } from '../../components/Controls.tsx';
 import { Menu } from '../../components/Menu.tsx';
 import { goToLine, type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { downloadSource, openEditor } from '../../state/editor/openEditor.ts';
+import { downloadSource } from '../../state/editor/openEditor.ts';
 import { SHARED_CODE_DOCUMENT_NAME, useEditorSyncState, getEditorRunSync } from '../../state/editor/editorSync.ts';
 import { codeChangesInRun, codeRunningOnNode } from '../../state/editor/runningCode.ts';
 import { useAllWords, useEditorWords } from '../../state/language.tsx';
@@ -27,7 +27,7 @@ import styles from './UserCodeEditor.module.css';
 import { MessageIcon } from './InlineLineValues.tsx';
 import { firstViolation, findCodeErrorEvent } from './tracedLines.ts';
 import type { EditorAnnotations } from './useEditorAnnotations.tsx';
-import { navigateToExercise } from '../../state/lazyModes.ts';
+import { navigateToEditor, navigateToExercise } from '../../state/lazyModes.ts';
 
 /** Pauses playback, seeks to an event and selects it, so that the editor shows the lines that it ran. Does nothing if there is no event. */
 export function seekToHandlerEvent(page: PageController, cluster: ClusterHandle, event: EventId | null | undefined): void {
@@ -245,7 +245,7 @@ export function EditorNotices({ open }: { open: OpenEditorDocument }) {
       {open.name === SHARED_CODE_DOCUMENT_NAME && (
         <div className={styles.remark}>
           <p>{words.guest}</p>
-          <Button look="quiet" onClick={() => void openEditor(page)}>
+          <Button look="quiet" onClick={() => void navigateToEditor(page)}>
             {words.toMine}
           </Button>
         </div>

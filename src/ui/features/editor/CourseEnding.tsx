@@ -13,7 +13,7 @@ import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
 import { showEditorColumn, useEditorState } from '../../state/editor/editorStore.ts';
 import { useExerciseProgress } from '../../state/editor/exercises.ts';
 import { copyToMyRaft, downloadSource, linkToSource } from '../../state/editor/openEditor.ts';
-import { openExercise } from '../../state/editor/openExercise.ts';
+import { navigateToExercise } from '../../state/lazyModes.ts';
 import { pageUrlWithHash } from '../../state/homework/openHomework.ts';
 import { useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -57,7 +57,7 @@ export function CourseEndingColumn() {
       {unsolved[0] !== undefined && (
         <p className={styles.warning}>
           {words.unsolved(unsolved.length)}{' '}
-          <button type="button" className={styles.link} onClick={() => void openExercise(page, unsolved[0]?.id ?? '')}>
+          <button type="button" className={styles.link} onClick={() => void navigateToExercise(page, unsolved[0]?.id ?? '')}>
             {column.goToStep(unsolved[0])}
           </button>
         </p>

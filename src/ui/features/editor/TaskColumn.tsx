@@ -17,7 +17,8 @@ import { useLayoutState } from '../../state/layoutStore.ts';
 import { usePage } from '../../state/PageProvider.tsx';
 import { showPanel } from '../../state/uiStore.ts';
 import { resetSource } from '../../state/editor/openEditor.ts';
-import { openExercise, showExerciseSolution, solutionOfExercise } from '../../state/editor/openExercise.ts';
+import { navigateToExercise } from '../../state/lazyModes.ts';
+import { showExerciseSolution, solutionOfExercise } from '../../state/editor/openExercise.ts';
 import { getTestRunner } from '../../state/editor/testResults.ts';
 import {
   type CourseExercise,
@@ -142,11 +143,11 @@ export function TaskColumn({ place, task, isSolved, children }: TaskColumnProps)
     }
     setAsked(asked + 1);
   };
-  const goToNext = (): void => (after === null ? showEditorColumn('ending') : void openExercise(page, after));
+  const goToNext = (): void => (after === null ? showEditorColumn('ending') : void navigateToExercise(page, after));
   const foot = (
     <>
       {/* A phone has Back and Skip in the top bar's menu. */}
-      {before !== null && !phone && <Button onClick={() => void openExercise(page, before)}>{words.back}</Button>}
+      {before !== null && !phone && <Button onClick={() => void navigateToExercise(page, before)}>{words.back}</Button>}
       <Button look="quiet" disabledReason={showsSolution ? words.solutionShown : null} onClick={help}>
         {hints < task.hints.length ? words.hint : words.solution}
       </Button>
@@ -212,7 +213,7 @@ function UnadaptedFunctionsWarning({ step }: { step: BuiltInCourseStep }) {
   return (
     <p className={styles.warning}>
       {words.unadapted(names)}{' '}
-      <button type="button" className={styles.link} onClick={() => void openExercise(page, offsetsStep.id)}>
+      <button type="button" className={styles.link} onClick={() => void navigateToExercise(page, offsetsStep.id)}>
         {words.goToStep(offsetsStep)}
       </button>
     </p>
