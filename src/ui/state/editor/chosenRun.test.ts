@@ -3,7 +3,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
-import { navigateNow } from '../navigation.ts';
+import { navigateNow, navigationStore } from '../navigation.ts';
 import { watchForLaterRun } from './chosenRun.ts';
 
 let page: PageController;
@@ -17,18 +17,38 @@ const navigateToAnotherRun = (): Promise<boolean> => navigateNow(page, () => pag
 it('a run that the user navigates to afterwards is a later choice', async () => {
   const hasChosenAnother = watchForLaterRun(page);
   await navigateToAnotherRun();
-  expect(hasChosenAnother()).toBe(true);
+  expect(await hasChosenAnother()).toBe(true);
+});
+
+it('a run that is still opening for a later navigation is a later choice', async () => {
+  const hasChosenAnother = watchForLaterRun(page);
+  const later = navigateToAnotherRun();
+  expect(await hasChosenAnother()).toBe(true);
+  await later;
+});
+
+it('doesn’t wait for a move in the history that waits for the caller', async () => {
+  let finishFirstMove = (): void => undefined;
+  const firstMove = new Promise<void>((resolve) => (finishFirstMove = resolve));
+  navigationStore.setState({ historyHandled: firstMove });
+  const hasChosenAnother = watchForLaterRun(page);
+  const secondMove = firstMove.then(() => undefined);
+  navigationStore.setState({ historyHandled: secondMove });
+  const later = navigateNow(page, () => secondMove);
+  expect(await hasChosenAnother()).toBe(false);
+  finishFirstMove();
+  await later;
 });
 
 it('a run that opens late for an earlier navigation is no later choice', async () => {
   const earlier = navigateToAnotherRun();
   const hasChosenAnother = watchForLaterRun(page);
   await earlier;
-  expect(hasChosenAnother()).toBe(false);
+  expect(await hasChosenAnother()).toBe(false);
 });
 
 it('a navigation that keeps the run is no later choice', async () => {
   const hasChosenAnother = watchForLaterRun(page);
   await navigateNow(page, () => Promise.resolve());
-  expect(hasChosenAnother()).toBe(false);
+  expect(await hasChosenAnother()).toBe(false);
 });

@@ -32,10 +32,19 @@ navigationStore.subscribe(({ current }, before) => {
 
 /**
  * Returns a function that says whether the user has navigated to another run since this call. Check it before opening a run that took
- * a while to prepare, so that it doesn't replace their later choice.
+ * a while to prepare, so that it doesn't replace their later choice. If that choice is still opening, the function waits for it.
  */
-export function watchForLaterRun({ first: { store } }: PageController): () => boolean {
+export function watchForLaterRun({ first: { store } }: PageController): () => Promise<boolean> {
   const before = { navigationCount, openedAs: store.getState().openedAs };
-  // A run that opens late for an earlier navigation doesn't count, and neither does a navigation that keeps the run.
-  return () => navigationCount !== before.navigationCount && store.getState().openedAs !== before.openedAs;
+  const { historyHandled } = navigationStore.getState();
+  let isHistoryPending = true;
+  void historyHandled.then(() => (isHistoryPending = false));
+  // Moves in the browser's history are handled in order. If the caller is part of one, waiting for the next would never end.
+  const isQueuedBehindCaller = (): boolean => isHistoryPending && navigationStore.getState().historyHandled !== historyHandled;
+  return async () => {
+    // A run that opens late for an earlier navigation doesn't count, and neither does a navigation that keeps the run.
+    if (navigationCount === before.navigationCount) return false;
+    while (navigationStore.getState().current?.phase === 'open' && !isQueuedBehindCaller()) await nextNavigationChange();
+    return store.getState().openedAs !== before.openedAs;
+  };
 }

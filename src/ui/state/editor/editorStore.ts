@@ -127,10 +127,15 @@ export function setEditorMarks(owner: string, marks: EditorLineMarkSet | null): 
   editorStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
 }
 
+/** Moves the cursor to `line`, as soon as the code is visible. */
+export function moveCursorToLine(line: number): void {
+  editorStore.setState({ lineRequest: { line } });
+}
+
 /** Switches to the Code tab and moves the cursor to `line`. */
 export function goToLine(line: number): void {
   showPanel('code');
-  editorStore.setState({ lineRequest: { line } });
+  moveCursorToLine(line);
 }
 
 /** Sets the function that plays back the run of the test that the editor's code fails, or null if no test fails. */

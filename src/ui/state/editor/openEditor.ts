@@ -19,7 +19,7 @@ import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSync.ts';
 import { triedTaskLink } from '../homework/draftStore.ts';
 import { showOverlayPage } from '../mode.ts';
-import { navigateNow, revealOpenedRun } from '../navigation.ts';
+import { navigate, navigateNow, revealOpenedRun } from '../navigation.ts';
 import { watchForLaterRun } from './chosenRun.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
@@ -57,12 +57,13 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
   // The saved source may be half-written. If it doesn't load, run the latest version that did.
   const earlier = versions.find((version) => version.ran && isCodeTrusted(version.text))?.text ?? WHOLE_RAFT;
   const text = now === WHOLE_RAFT || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : earlier;
-  if (hasChosenAnother()) return false;
+  if (await hasChosenAnother()) return false;
   for (const each of new Set([text, WHOLE_RAFT])) {
     trustCode(each);
     saved.markAsRun(each);
     if (await previewRun(page, 'editor', () => page.newRun(setupWithCode(each)))) {
       page.play();
+      if (saved.store.getState().text !== now) getEditorRunSync(page).rerunNow();
       return true;
     }
   }
@@ -88,7 +89,7 @@ export async function copyToMyRaft(page: PageController): Promise<void> {
   const saved = getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT);
   const before = saved.store.getState().text;
   saved.replace(text, 'link');
-  await openEditor(page);
+  await navigate(page, () => openEditor(page));
   if (before === text || before === WHOLE_RAFT) return;
   const { menu, files } = await loadWords('editor');
   page.notify('info', menu.taken, { label: files.undo, run: () => saved.replace(before, 'version') });

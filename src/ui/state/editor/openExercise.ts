@@ -21,7 +21,7 @@ import { LinkError } from '../../../session/links/linkContents.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { hasCodeCrashedTab } from '../../../session/page/code/consent.ts';
 import { browserHistoryWriter } from '../address/historyWriter.ts';
-import { editorStore, goToLine, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
+import { editorStore, moveCursorToLine, openEditorDocument, showEditorColumn, type EditorDocumentSpec } from './editorStore.ts';
 import { getSavedCodeDocument } from './savedSources.ts';
 import { checkCodeInSandbox, getEditorRunSync } from './editorSync.ts';
 import { rememberCodeTask } from '../homework/earlierCode.ts';
@@ -54,6 +54,8 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
   return runAsPendingOperation(page.store, async () => {
     // A late preview of the previous document would switch the editor back to it.
     await waitForPreviews('editor');
+    // A phone shows the task first. Switching any later would close the code on a user who has opened it in the meantime.
+    showStage();
     const series = id === 'rule' ? ruleExerciseIds : id === 'course' ? courseStepIds : null;
     const place = findCourseExercise(series === null ? id : firstUnsolvedExercise(series));
     const isOpen = await (place === null ? openHomework(page, id) : place.is === 'rule' ? openRule(page, place) : openStep(page, place));
@@ -61,17 +63,24 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
     if (place !== null) saveExerciseProgress(place.id, { at: Date.now() });
     revealOpenedRun();
     showPanelBesideStage('code');
-    showStage();
     return true;
   });
 }
 
 async function openRule(page: PageController, { id, exercise }: RuleExerciseRef): Promise<boolean> {
   getEditorRunSync(page);
-  openEditorDocument({ name: id, start: wrapInRuleSignature(exercise, ''), file: `${exercise.rule}.js`, place: id, remakes: false });
+  const saved = openEditorDocument({
+    name: id,
+    start: wrapInRuleSignature(exercise, ''),
+    file: `${exercise.rule}.js`,
+    place: id,
+    remakes: false,
+  });
   showEditorColumn('rule');
+  const { text } = saved.store.getState();
   const isOpen = await getRuleGrader(page).begin();
-  if (isOpen) goToLine(2);
+  // A user who has started typing keeps their cursor.
+  if (isOpen && saved.store.getState().text === text) moveCursorToLine(2);
   return isOpen;
 }
 
@@ -99,7 +108,7 @@ async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec,
   // The saved source may be half-written. If it doesn't load, run the initial source instead.
   const text = now === toOpen.start || (await checkCodeInSandbox(now, undefined)).runs || hasCodeCrashedTab(now) ? now : toOpen.start;
   // During the check, the user may have left the editor, or opened another document with a second click on Next.
-  if (hasChosenAnother() || editorStore.getState().open?.kept !== saved) return false;
+  if ((await hasChosenAnother()) || editorStore.getState().open?.kept !== saved) return false;
   saved.markAsRun(text);
   getTestRunner(page);
   const shows = async (each: string): Promise<boolean> => showCodePreviewRun(page, await buildDemoRun(each));
@@ -107,7 +116,9 @@ async function openWithCluster(page: PageController, toOpen: EditorDocumentSpec,
   if (!(await shows(text)) && !(hasCodeCrashedTab(text) && text !== toOpen.start && (await shows(toOpen.start)))) return false;
   page.play();
   const [[from, to] = [1, 1]] = declarationLineRanges(now, writes);
-  goToLine(Math.max(from, to - 1));
+  // A user who has started typing keeps their cursor, and the run gets their edit.
+  if (saved.store.getState().text === now) moveCursorToLine(Math.max(from, to - 1));
+  else getEditorRunSync(page).rerunNow();
   return true;
 }
 

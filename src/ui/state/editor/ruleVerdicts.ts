@@ -38,7 +38,9 @@ class LiveRuleGrader {
   /** True if the user left the exercise before the run for their latest source was shown. It is shown when they return. */
   #isRunOutdated = false;
   /** Says whether the user has opened another run since the exercise began to open. */
-  #hasChosenAnother = (): boolean => false;
+  #hasChosenAnother = (): Promise<boolean> => Promise.resolve(false);
+  /** The grading that opens the exercise's first run, until it has. An edit must not cancel it, so edits wait for it. */
+  #opening: Promise<boolean> | null = null;
 
   constructor(page: PageController) {
     this.#page = page;
@@ -46,7 +48,7 @@ class LiveRuleGrader {
       if (now.open?.place !== before.open?.place) {
         // Browser navigation has changed the exercise. Opening one explicitly calls `begin` instead.
         void this.#scheduleGrading(DEBOUNCE_MS);
-      } else if (now.text !== before.text) void this.#scheduleGrading(DEBOUNCE_MS);
+      } else if (now.text !== before.text && this.#opening === null) void this.#scheduleGrading(DEBOUNCE_MS);
     });
     const regradeIfOutdated = (): void => {
       if (this.#isRunOutdated) void this.#scheduleGrading(DEBOUNCE_MS);
@@ -57,11 +59,20 @@ class LiveRuleGrader {
   }
 
   /** Grades the open exercise from scratch. Resolves as soon as its first run is on the stage, or to false if none could be shown. */
-  begin(): Promise<boolean> {
+  async begin(): Promise<boolean> {
     ruleStore.setState(initialState);
     this.#isRunOutdated = false;
     this.#hasChosenAnother = watchForLaterRun(this.#page);
-    return this.#scheduleGrading(0, true);
+    const { text } = editorStore.getState();
+    const opening = (this.#opening = this.#scheduleGrading(0, true));
+    try {
+      return await opening;
+    } finally {
+      if (this.#opening === opening) {
+        this.#opening = null;
+        if (editorStore.getState().text !== text) void this.#scheduleGrading(DEBOUNCE_MS);
+      }
+    }
   }
 
   /** Plays the run on the stage up to the event that shows the failure. */
@@ -124,7 +135,8 @@ class LiveRuleGrader {
   async #show(scene: RuleExampleRun, signal: AbortSignal, opens: boolean): Promise<boolean> {
     const run = await stageRunOf(scene);
     if (!opens) await waitForChosenRun();
-    if (signal.aborted || (opens ? this.#hasChosenAnother() : this.#postponeIfLeft(scene.run.cluster.code?.rule))) return false;
+    else if (await this.#hasChosenAnother()) return false;
+    if (signal.aborted || (!opens && this.#postponeIfLeft(scene.run.cluster.code?.rule))) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');
     ruleStore.setState({ scene });
     return isCodePreviewShown(this.#page, run) || showCodePreviewRun(this.#page, run);
