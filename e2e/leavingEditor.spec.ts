@@ -1,62 +1,20 @@
 /** Browser tests of going elsewhere while the editor still checks, reruns or grades the code. */
 import { courseStepInstructions } from '../src/i18n/en/courseTasks.ts';
-import { EditorPageObject, STUDENT_VOTE_HANDLER } from './support/editorPage.ts';
+import { STUDENT_VOTE_HANDLER } from './support/editorPage.ts';
 import { mouseInput } from './support/lessons.ts';
-import { type HeldReplies, holdRepliesTo } from './support/sandboxReplies.ts';
-import { expect, type Page, test } from './support/test.ts';
+import {
+  expectRunWithWrongQuorum,
+  expectStep,
+  openRuleAfterAnother,
+  openVoteStep,
+  releaseBehindExplore,
+  VOTES_FOR_ANYONE,
+  WRONG_QUORUM,
+} from './support/exercises.ts';
+import { holdRepliesTo } from './support/sandboxReplies.ts';
+import { expect, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 import { solveAndContinue } from './support/writeCourse.ts';
-
-const VOTES_FOR_ANYONE = "node.send(from, { type: 'RequestVoteReply', term: node.currentTerm, voteGranted: true });";
-const WRONG_QUORUM = 'return 1;';
-
-async function expectStep(page: Page, id: keyof typeof courseStepInstructions): Promise<void> {
-  await expect(page.getByRole('heading', { name: courseStepInstructions[id].question })).toBeVisible();
-  await expect(page).toHaveURL(new RegExp(`#write=${id}$`));
-}
-
-/** Opens the step “vote” from the step before it, with the run paused and the cursor in the function to write. */
-async function openVoteStep(page: Page): Promise<EditorPageObject> {
-  const editor = await EditorPageObject.prepare(page);
-  await page.goto('./#write=count');
-  await page.getByRole('button', { name: 'Skip' }).click();
-  await expectStep(page, 'vote');
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
-  await editor.playground.pause();
-  await editor.text.focus();
-  return editor;
-}
-
-/** Opens a rule's exercise from the one before it, with the cursor in the function to write. */
-async function openRuleAfterAnother(page: Page): Promise<EditorPageObject> {
-  const editor = await EditorPageObject.prepare(page);
-  await page.goto('./#write=rule/stepsDown');
-  await expect(page.locator('[data-verdict=unwritten]')).toBeVisible();
-  await editor.playground.idle();
-  await page.getByRole('button', { name: 'Back', exact: true }).click();
-  await expect(page).toHaveURL(/quorumSize$/);
-  await editor.playground.idle();
-  return editor;
-}
-
-/** Checks that the run uses `WRONG_QUORUM`, with which a candidate's own vote elects it. */
-async function expectRunWithWrongQuorum(page: Page): Promise<void> {
-  await expect(page.locator('[data-verdict=wrong]')).toBeVisible();
-  await expect(page.getByRole('group', { name: 'Cluster of 4 nodes' }).getByRole('button', { name: /^S1, leader, term 1/ })).toBeVisible();
-}
-
-/** Opens Explore, checks that it stays open when `verdict` arrives, and closes it. */
-async function releaseBehindExplore({ page, playground }: EditorPageObject, verdict: HeldReplies): Promise<void> {
-  const explore = page.locator('[data-over]');
-  await verdict.arrived();
-  await page.getByRole('button', { name: 'Explore' }).click();
-  await expect(explore).toBeVisible();
-  await verdict.release();
-  await playground.idle();
-  await expect(explore).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(explore).toBeHidden();
-}
 
 test.describe('a rerun that ends late', { tag: '@full' }, () => {
   test('leaves each exercise its own address, also if the next has the same code', async ({ page }) => {
@@ -156,37 +114,5 @@ test.describe('a late verdict', { tag: '@full' }, () => {
     await editor.write(WRONG_QUORUM);
     await releaseBehindExplore(editor, verdict);
     await expectRunWithWrongQuorum(page);
-  });
-});
-
-test.describe('an exercise that opens late', { tag: '@full' }, () => {
-  /** Skips to the next exercise and leaves the editor while that exercise waits for `job`. */
-  async function skipAndLeave({ page, playground, text }: EditorPageObject, job: string): Promise<void> {
-    const reply = await holdRepliesTo(page, job);
-    await page.getByRole('button', { name: 'Skip' }).click();
-    await reply.arrived();
-    await page.getByRole('button', { name: 'Leave' }).click();
-    await expect(text).toBeHidden();
-    await reply.release();
-    await playground.idle();
-    await expect(page).not.toHaveURL(/#write/);
-    await expect(text).toBeHidden();
-  }
-
-  test('doesn’t undo Leave, if it is a rule', async ({ page }) => {
-    await skipAndLeave(await openRuleAfterAnother(page), 'rule');
-    await page.evaluate(() => history.back());
-    await expect(page).toHaveURL(/quorumSize$/);
-    await expect(page.getByRole('heading', { name: 'How many nodes are a majority?' })).toBeVisible();
-  });
-
-  test('doesn’t undo Leave, if it is a step with saved code', async ({ page }) => {
-    const editor = await openVoteStep(page);
-    await editor.write(VOTES_FOR_ANYONE);
-    await expect(page.locator('[data-tests=failed]')).toBeVisible();
-    await page.getByRole('button', { name: 'Back', exact: true }).click();
-    await expectStep(page, 'count');
-    await editor.playground.idle();
-    await skipAndLeave(editor, 'checkCode');
   });
 });

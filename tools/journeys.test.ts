@@ -18,7 +18,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'they first build a page of their own, and every journey runs its nodes in workers': ['hosts'],
   'they need runs of very many events, or the sandbox in two tabs': ['long', 'crashedTab'],
   'they don’t fit into the processor time of the quick tier': ['clip', 'walk', 'hostile', 'mitLab', 'unequalNodes', 'diskFaults'],
-  'Back and Forward have their quick journey in history.spec.ts': ['navigation', 'slowNetwork', 'leavingEditor'],
+  'Back and Forward have their quick journey in history.spec.ts': ['navigation', 'slowNetwork', 'leavingEditor', 'openingExercise'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
   'they add the rarer controls of features that have their own spec files': [
     'controls/editor',
