@@ -46,3 +46,10 @@ test('after a reset the next tab is a first visit; a context that was changed is
   expect(await changed.reset()).toBe(false);
   await changed.context.close();
 });
+
+test('a reset gives up on a tab that doesn’t answer', { tag: '@full' }, async ({ browser }) => {
+  const warm = await WarmContext.of(await browser.newContext());
+  assertDefined(warm.context.pages()[0], 'a tab').unrouteAll = () => new Promise(() => undefined);
+  expect(await warm.reset(0)).toBe(false);
+  await warm.context.close();
+});

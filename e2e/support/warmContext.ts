@@ -6,6 +6,7 @@
  * reach it. The earlier tab empties the site's storage and opens the new one, which therefore shares its process and compiled code.
  * A context is closed instead if its test failed, opened other tabs, or changed the context itself.
  */
+import { setTimeout } from 'node:timers/promises';
 import type { BrowserContext, Page } from 'playwright/test';
 
 /** Methods that change a context for all its later tabs. So does every method of its clock. */
@@ -57,21 +58,24 @@ export class WarmContext {
   }
 
   /** Clears the storage and leaves one new tab at about:blank for the next test. Returns false if the context can't be reused. */
-  async reset(): Promise<boolean> {
-    const used = this.#page;
+  async reset(limitMs = RESET_MS): Promise<boolean> {
     if (this.#isChanged || this.#tabsOpened > 0) return false;
-    try {
-      used.setDefaultTimeout(RESET_MS);
-      await used.unrouteAll({ behavior: 'ignoreErrors' });
-      // The page saves its run when it is left, so the storage is emptied only after that.
-      await used.goto(EMPTY_ADDRESS);
-      [this.#page] = await Promise.all([used.waitForEvent('popup'), used.evaluate(emptyStorageAndOpenTab)]);
-      this.#tabsOpened = 0;
-      await used.close();
-      return true;
-    } catch {
-      return false;
-    }
+    // Playwright's own timeout doesn't apply to `unrouteAll`, which waits for each of the tab's workers, nor to `evaluate`.
+    const isReplaced = this.#replaceTab().then(
+      () => true,
+      () => false,
+    );
+    return Promise.race([isReplaced, setTimeout(limitMs, false, { ref: false })]);
+  }
+
+  async #replaceTab(): Promise<void> {
+    const used = this.#page;
+    await used.unrouteAll({ behavior: 'ignoreErrors' });
+    // The page saves its run when it is left, so the storage is emptied only after that.
+    await used.goto(EMPTY_ADDRESS);
+    [this.#page] = await Promise.all([used.waitForEvent('popup'), used.evaluate(emptyStorageAndOpenTab)]);
+    this.#tabsOpened = 0;
+    await used.close();
   }
 }
 
