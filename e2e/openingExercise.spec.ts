@@ -73,8 +73,10 @@ test.describe('Explore stays open', { tag: '@full' }, () => {
   });
 
   test('while a step opens behind it, paused', async ({ page }) => {
-    const editor = await openStepBeforeSavedCode(page);
-    await releaseBehindExplore(editor, await startOpening(page, 'checkCode'));
+    // With its starter code, the run of “vote” never stops by itself.
+    const editor = await openVoteStep(page);
+    await goBackToCount(editor);
+    await releaseBehindExplore(editor, await startOpening(page, 'reopen'));
     await expectStep(page, 'vote');
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   });
