@@ -54,7 +54,7 @@ export function openExercise(page: PageController, id: string): Promise<boolean>
   return runAsPendingOperation(page.store, async () => {
     // A late preview of the previous document would switch the editor back to it.
     await waitForPreviews('editor');
-    // A phone shows the task first. Switching any later would close the code on a user who has opened it in the meantime.
+    // On a phone, close the code now to show the task. Closing it once the run has opened would undo a tap on Code in between.
     showStage();
     const series = id === 'rule' ? ruleExerciseIds : id === 'course' ? courseStepIds : null;
     const place = findCourseExercise(series === null ? id : firstUnsolvedExercise(series));

@@ -39,7 +39,7 @@ class LiveRuleGrader {
   #isRunOutdated = false;
   /** Says whether the user has opened another run since the exercise began to open. */
   #hasChosenAnother = (): Promise<boolean> => Promise.resolve(false);
-  /** The grading that opens the exercise's first run, until it has. An edit must not cancel it, so edits wait for it. */
+  /** Set while the exercise's first run is opening. Grading an edit would cancel that, so edits are graded afterwards. */
   #opening: Promise<boolean> | null = null;
 
   constructor(page: PageController) {
