@@ -18,6 +18,8 @@ import { sandboxPlugin } from './tools/sandbox.mjs';
 import { plainExportsPlugin } from './tools/plainExports.mjs';
 import { unitTestSequence } from './tools/testOrder.mjs';
 
+const DOM_TESTS = 'src/testing/dom/**/*.test.{ts,tsx}';
+
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
   // Use relative URLs, so that the built site works under any path, as GitHub project pages need.
@@ -53,7 +55,13 @@ export default defineConfig({
     chunkSizeWarningLimit: Infinity,
   },
   test: {
-    include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'],
+    projects: [
+      { extends: true, test: { name: 'node', include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'], exclude: [DOM_TESTS] } },
+      {
+        extends: true,
+        test: { name: 'dom', include: [DOM_TESTS], environment: 'happy-dom', setupFiles: ['src/testing/dom/support/setup.ts'] },
+      },
+    ],
     exclude: [...configDefaults.exclude, ...(process.env['FULL'] === '1' ? [] : ['**/*.full.test.ts'])],
     execArgv: [
       // Simulations make many short-lived objects: a larger young generation and one collector thread cost less processor time.

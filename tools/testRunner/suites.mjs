@@ -52,11 +52,12 @@ const isFullOnlyFile = (/** @type {string} */ path) => /\.full\.test\./.test(pat
 const vitest = {
   reportTo: (file) => ({ args: ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`], env: {} }),
   results: resultsOfVitest,
+  // A file's line names its project, as `|dom|` or, with colours, between spaces.
   progress: (output, { args, isFull }) => {
     const total = args.filter(isTestFile).length || unitTestFiles().filter((path) => isFull || !isFullOnlyFile(path)).length;
-    return `${countOf(output, /^ [✓❯↓] \S+ \(\d+ test/gm)} of ${total} files`;
+    return `${countOf(output, /^ [✓❯↓] [| ]\w+[| ] \S+ \(\d+ test/gm)} of ${total} files`;
   },
-  failures: (output) => linesOf(output, /^ ❯ (\S+ \(\d+ test.*\)).*\n/gm),
+  failures: (output) => linesOf(output, /^ ❯ [| ]\w+[| ] (\S+ \(\d+ test.*\)).*\n/gm),
   files: unitTestFiles,
   addedByFullTier: () =>
     unitTestFiles().filter((path) => isFullOnlyFile(path) || /\/sweep\.ts';$/m.test(readFileSync(join(root, path), 'utf8'))),

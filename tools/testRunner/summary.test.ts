@@ -29,7 +29,7 @@ test('there is no skip message if everything ran, and it points to the README if
 
 test('progress counts finished files and tests, and names those that failed', () => {
   const unit =
-    ' ✓ src/a.test.ts (3 tests) 5ms\n     ✓ a slow test  400ms\n ❯ src/b.test.ts (1 test | 1 failed) 5ms\n ❯ src/b.test.ts:3:5\n';
+    ' ✓  node  src/a.test.ts (3 tests) 5ms\n     ✓ a slow test  400ms\n ❯ |dom| src/b.test.ts (1 test | 1 failed) 5ms\n ❯ src/b.test.ts:3:5\n';
   expect(progressOf('unit', unit)).toEqual(['2 of 3 files', ['src/b.test.ts (1 test | 1 failed)']]);
   const e2e = 'Running 9 tests using 2 workers\n\n  ✓   1 [desktop] › a (1s)\n  ✘   2 [mobile] › b (2s)\n';
   expect(progressOf('e2e', e2e)).toEqual(['2 of 9 tests', ['[mobile] › b (2s)']]);

@@ -1,7 +1,7 @@
 // Lists the sections of Explore and their entries, and says what each entry opens.
 
 import { Code, FileText, FlaskConical, FolderOpen, GraduationCap, type LucideIcon, Presentation } from 'lucide-react';
-import { createStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';

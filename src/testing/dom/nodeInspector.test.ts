@@ -1,0 +1,61 @@
+/** DOM tests of the inspector of a selected node. */
+import { screen } from '@testing-library/dom';
+import { expect, it } from 'vitest';
+import { click, openPage } from './support/page.tsx';
+
+/** Returns the values of each row of the table, by the row's heading. */
+function readTable(name: string): Record<string, string[]> {
+  const rows = [...screen.getByRole('table', { name }).querySelectorAll('tbody tr')];
+  return Object.fromEntries(
+    rows.map(({ children }) => [...children].map(({ textContent }) => textContent)).map(([label = '', ...values]) => [label, values]),
+  );
+}
+
+it('shows the state of a leader, and of a follower that is behind', async () => {
+  const { cluster } = await openPage();
+  await cluster.leader();
+  await cluster.agreement();
+  await cluster.step({ partition: [['S1', 'S2', 'S3', 'S4'], ['S5']] });
+  await cluster.write('x', '1');
+  await cluster.write('y', '2');
+  await cluster.agreement(['S1', 'S2', 'S3', 'S4']);
+
+  await click(/^S2, leader/);
+  expect(screen.getByRole('heading', { name: 'S2, leader of term 1' })).toBeDefined();
+  expect(readTable('Persistent')).toEqual({ currentTerm: ['1', ''], votedFor: ['S2', ''], 'log[]': ['1–3', 'none'] });
+  expect(readTable('Volatile')).toEqual({ commitIndex: ['3', ''], lastApplied: ['3', ''] });
+  expect(readTable('Leader')).toMatchObject({ 'nextIndex[]': ['4', '4', '4', '4'], 'matchIndex[]': ['3', '3', '3', '1'] });
+  expect(readTable('Configuration')).toEqual({ voters: ['S1 S2 S3 S4 S5 · 3 of 5'], 'S2 in it': ['voter'] });
+
+  await click(/^S1, follower/);
+  expect(readTable('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''] });
+  expect(screen.queryByRole('table', { name: 'Leader' })).toBeNull();
+});
+
+it('freezes, resumes, crashes and restarts the selected node', async () => {
+  const { cluster } = await openPage();
+  await cluster.leader();
+  await click(/^S3, follower/);
+  const node = async () => (await cluster.now()).nodes['S3'];
+
+  await click('Freeze');
+  expect(await node()).toMatchObject({ up: true, paused: true });
+  await click('Resume');
+  expect(await node()).toMatchObject({ up: true, paused: false });
+  await click('Crash');
+  expect(await node()).toMatchObject({ up: false });
+  await click('Restart');
+  expect(await node()).toMatchObject({ up: true, role: 'follower', term: 1 });
+});
+
+it('previews the crash of a leader without changing the run', async () => {
+  const { cluster } = await openPage();
+  await cluster.write('x', '1');
+  const before = await cluster.now();
+  await click(/^S2, leader/);
+  await click('crashed', 'radio');
+  const preview = screen.getByTestId('what-if').textContent;
+  expect(preview).toContain('its disk has term 1, its vote for S2 and its log up to 2');
+  expect(preview).toContain('S1, S3, S4 and S5 could win');
+  expect(await cluster.now()).toEqual(before);
+});

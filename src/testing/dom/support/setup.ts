@@ -1,0 +1,15 @@
+/** Prepares the simulated browser and loads the page's code, once per process, before any DOM test. */
+import { afterEach, vi } from 'vitest';
+// The order matters: React and the page's modules read the browser's globals when they load.
+import './browser.ts';
+import './loadModules.ts';
+import { closePage } from './page.tsx';
+
+afterEach(async () => {
+  try {
+    await closePage();
+  } finally {
+    vi.restoreAllMocks();
+    vi.unstubAllGlobals();
+  }
+});
