@@ -92,6 +92,14 @@ it('exits with 0 if each student’s best answer passes', async () => {
   expect(code).toBe(0);
 });
 
+it('exits with 1 if only some students pass', async () => {
+  const task = await makeTask();
+  const [ada = '', bob = ''] = [await makeAnswer(task, 'Ada'), await makeAnswer(task, 'Bob')].map(answerUrl);
+  const file = join(folder, 'mixed.csv');
+  writeFileSync(file, `name,link\nAda,${ada}\nBob,${bob.slice(0, -20)}`);
+  expect(await homework([file])).toMatchObject({ code: 1, printed: expect.stringContaining('1 of 2 passed') });
+});
+
 it('aligns the table by the width of the names in a terminal', async () => {
   const file = join(folder, 'wide.csv');
   writeFileSync(file, `name,link\nAda,${answerUrl(await makeAnswer(await makeTask(), 'Ada'))}\n李小雷,`);
