@@ -20,6 +20,20 @@ vi.useFakeTimers({
 const ELEMENT_SIZE = { clientWidth: 900, offsetWidth: 900, clientHeight: 600, offsetHeight: 600 };
 for (const [name, value] of Object.entries(ELEMENT_SIZE)) Object.defineProperty(HTMLElement.prototype, name, { get: () => value });
 
+// happy-dom's elements extend the base class of the window's `EventTarget`. framer-motion recognises an element with `instanceof`.
+const BaseEventTarget = Object.getPrototypeOf(EventTarget) as typeof EventTarget;
+Object.defineProperty(EventTarget, Symbol.hasInstance, { value: (value: unknown) => value instanceof BaseEventTarget });
+
+// happy-dom ends an animation by the real clock, and reports a cancelled one as an unhandled rejection. End it in the next frame.
+// oxlint-disable-next-line typescript/unbound-method -- called with `apply`
+const { animate } = Element.prototype;
+Element.prototype.animate = function (...call) {
+  const animation = animate.apply(this, call);
+  animation.finished.catch(() => undefined);
+  setTimeout(() => animation.playState === 'running' && animation.finish());
+  return animation;
+};
+
 const CHARACTER_WIDTH = 7;
 
 /** A canvas context that accepts every call and draws nothing. */
@@ -48,6 +62,7 @@ const locks = {
 Object.defineProperty(navigator, 'locks', { value: locks });
 
 Object.assign(globalThis, {
+  Path2D: Object,
   requestIdleCallback: (callback: () => void) => setTimeout(callback),
   reportError: (error: unknown) => dispatchEvent(new ErrorEvent('error', { error })),
 });
