@@ -19,6 +19,7 @@ import { createAutomationDriver } from '../../../ui/app/driving/driver.ts';
 import { openInitialUrlHash } from '../../../ui/app/routes/routes.ts';
 import { loadWords } from '../../../ui/state/language.tsx';
 import { setLayoutPreferences } from '../../../ui/state/layoutStore.ts';
+import { uiStore } from '../../../ui/state/uiStore.ts';
 import { createUserCodeProgram } from '../../../userCode/userCodeProgram.ts';
 import { resetModuleStores } from './loadModules.ts';
 import { createPlaybackFrames, drawFrame, drawFramesUntil } from './time.ts';
@@ -94,9 +95,16 @@ export async function openPage(options: PageOptions = {}): Promise<OpenPage> {
   return { page, cluster };
 }
 
+/** While a dialog loads, React keeps the previous one in the document, but hides it. */
+function showsDialog(): boolean {
+  return [...document.querySelectorAll('[role=dialog]')].some((dialog) => dialog.closest('[style*="display: none"]') === null);
+}
+
 /** Draws frames until the page has no work left. A run that is playing stays where it is. */
 export async function settle(): Promise<void> {
   const isBusy = (): boolean => {
+    // A dialog that is still loading doesn't count as pending work.
+    if (uiStore.getState().dialog !== null && !showsDialog()) return true;
     const state = tab?.page.store.getState();
     return state !== undefined && !state.codeAwaitingConsent && (state.phase === 'boot' || state.pending > 0);
   };
