@@ -1,0 +1,84 @@
+/** DOM tests of homework without code: a teacher sets a task, students answer it, and the teacher grades the answers. */
+import { screen, within } from '@testing-library/dom';
+import { expect, it, vi } from 'vitest';
+import { readTaskLink } from '../../session/homework/taskLinks.ts';
+import * as files from '../../ui/state/files.ts';
+import { openPage, user } from './support/page.tsx';
+import { clickIn, part, rowsIn, textsIn, topBar } from './support/within.ts';
+
+const form = () => part('Task');
+const sheet = () => part('Homework');
+const linkIn = (scope: HTMLElement) => within(scope).getByLabelText<HTMLInputElement>('Link').value;
+
+async function fill(scope: HTMLElement, label: string, text: string): Promise<void> {
+  within(scope).getByLabelText(label).focus();
+  await user.paste(text);
+}
+
+it('carries a task from the form to two students, and their answers to the table of grades', async () => {
+  const { cluster } = await openPage();
+  await cluster.open({ nodes: 3 });
+  await cluster.step({ run: 100 });
+  await clickIn(topBar(), 'Explore');
+  await clickIn(part('Teach'), /^Set homework/);
+  expect(form().textContent).toContain('0.100 s');
+  expect(textsIn(form(), '[role=status]')).toEqual(['Give the task a title first.']);
+  await fill(form(), 'Title', 'Two down');
+  await fill(form(), 'What to do', 'Be quick.');
+  await fill(form(), 'actions', '4');
+  await fill(form(), 'virtual seconds', '1.5');
+  await user.click(within(form()).getByLabelText(/^Different seed/));
+  for (const goal of ['S1 is down', 'S2 is down', 'S3 is down'])
+    await user.selectOptions(within(form()).getByLabelText('Add a goal…'), goal);
+  await clickIn(form(), 'Remove: S2 is down');
+  await user.click(within(form()).getByLabelText('freeze'));
+  await clickIn(form(), 'Copy the task’s link');
+  const taskLink = linkIn(form());
+  expect(readTaskLink(new URL(taskLink).hash).ownSeeds).toBe(false);
+  await clickIn(form(), 'Try it');
+
+  await fill(sheet(), 'Your name', 'Ann');
+  await clickIn(sheet(), 'Start');
+  expect(textsIn(sheet(), 'header p, h2, h2 + p')).toEqual(['Ann’s homework', 'Two down', 'Be quick.']);
+  expect(sheet().textContent).toContain('You may not use “freeze”, “wipe, restore or fill a disk”.');
+  await cluster.step({ run: 20 });
+  await cluster.step({ crash: 'S3' });
+  await cluster.step({ run: 10 });
+  expect(sheet().textContent).toContain('your actions 1 of 40.030 of 1.500 s');
+  expect(sheet().textContent).toContain('1 of 2 goals now');
+  await cluster.step({ crash: 'S1' });
+  expect(textsIn(sheet(), '[role=status]')).toEqual(['You’ve reached all goals. Hand in your answer.']);
+  await clickIn(sheet(), 'Hand in');
+  expect(textsIn(sheet(), 'strong')).toEqual(['Passed with 2 actions, 0.030 s after the start.']);
+  const annsLink = linkIn(sheet());
+
+  await clickIn(sheet(), 'Change the name');
+  await fill(sheet(), 'Your name', 'Ben');
+  await clickIn(sheet(), 'Start');
+  await cluster.step({ crash: 'S1' });
+  await clickIn(sheet(), 'Hand in');
+  expect(textsIn(sheet(), 'strong')).toEqual(['Not yet. Not reached: S3 is down.']);
+  const bensLink = linkIn(sheet());
+
+  await clickIn(topBar(), 'Leave');
+  await fill(document.body, 'Links or a table', [taskLink, bensLink, annsLink].join('\n'));
+  await user.click(screen.getByText('Grade answers'));
+  const answers = screen.getByText('Answers').closest('[data-part]') as HTMLElement;
+  expect(textsIn(answers, 'p > span')).toEqual(['1 of 2 passed', '1 not yet', 'fewest actions 2, median 2']);
+  expect(rowsIn(answers)).toEqual([
+    ['2', 'Ben', 'not yet', '1', '0.000', 'not reached: S3 is down', 'Open run'],
+    ['3', 'Ann', 'passed', '2', '0.030', '', 'Open run'],
+  ]);
+  const download = vi.spyOn(files, 'downloadTextFile').mockReturnValue();
+  await clickIn(answers, 'Save as CSV');
+  expect(download).toHaveBeenCalledWith(expect.stringContaining('Ann,passed,2,0.03,,3'), 'homework.csv', 'text/csv');
+
+  await clickIn(answers, 'Open the run of Ann');
+  expect(textsIn(sheet(), 'header p, li')).toEqual(['Ann’s answer', 'S1 is down0.030 s', 'S3 is down0.020 s']);
+  await clickIn(sheet(), 'Go to when this was reached: S3 is down');
+  expect(await cluster.now()).toMatchObject({ time: 120, nodes: { S1: { up: true }, S3: { up: false } } });
+  await clickIn(sheet(), 'All answers');
+  await user.click(screen.getByText('Paste others'));
+  expect(screen.getByLabelText('Links or a table')).toBeDefined();
+  expect(screen.queryByText('Save as CSV')).toBeNull();
+});

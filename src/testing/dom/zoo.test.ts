@@ -1,0 +1,21 @@
+/** DOM tests of the button that describes the known bugs of a run. */
+import { screen } from '@testing-library/dom';
+import { expect, it } from 'vitest';
+import { openPage } from './support/page.tsx';
+import { clickIn, part, textsIn, topBar } from './support/within.ts';
+
+it('describes the run’s bug, and compares the run with one without it', async () => {
+  const { page } = await openPage({ address: '#bug=commits-old-term' });
+  expect(part('Story').textContent).toMatch(/The correct rule.*own term.*Seen in LogCabin #44/);
+  await clickIn(topBar(), 'bug on: commits-old-term');
+  const description = screen.getByLabelText('Bugs of this run');
+  expect(textsIn(description, 'h2, p')).toEqual([
+    expect.stringMatching(/^1 ?A node commits an entry from an earlier term/),
+    expect.stringMatching(/^The rule: .*term/),
+    'Breaks Commit Rule.',
+    'Seen in LogCabin #44, canonical/raft #220, PySyncObj #169',
+  ]);
+  await clickIn(description, 'Compare both');
+  const bugs = [page.first, page.store.getState().second].map((cluster) => cluster?.store.getState().setup.cluster.bugs);
+  expect(bugs).toEqual([['commits-old-term'], []]);
+});
