@@ -1,0 +1,103 @@
+/** DOM tests of the tools below the stage: partitions, network settings, crashing the leader and the autopilot. */
+import { fireEvent, screen, within } from '@testing-library/dom';
+import { expect, it } from 'vitest';
+import {
+  activate,
+  activateIn,
+  checkedItems,
+  choose,
+  cutsOf,
+  dialog,
+  disabledItems,
+  isDialogOpen,
+  openMenu,
+  openRun,
+  textOf,
+  textsIn,
+  THREE_NODES,
+} from './cluster.testkit.ts';
+import { settle } from './support/page.tsx';
+
+const tools = (): HTMLElement => screen.getByLabelText('Stage tools');
+
+it('partitions the network by a shape or by chosen groups, and heals it', async () => {
+  const { page, commands } = await openRun(
+    { cluster: { nodes: [...THREE_NODES, 'S4', 'S5'] }, steps: [{ campaign: 'S2' }, { quiesce: true }] },
+    { everything: true },
+  );
+  await openMenu(tools(), 'Partition');
+  expect(disabledItems()).toEqual([expect.stringMatching(/^A third .*: same as halves here$/), 'Heal the network: no link is cut']);
+  await choose('Halves');
+  expect(commands()).toEqual([
+    {
+      type: 'partition',
+      groups: [
+        ['S2', 'S3'],
+        ['S1', 'S4', 'S5'],
+      ],
+    },
+  ]);
+
+  await openMenu(tools(), 'Partition', 'Choose groups…');
+  const groups = () => textsIn(within(dialog()).getByLabelText('Groups'), 'span');
+  expect(groups()).toEqual(['S1 S4 S5', '3 of 5, a majority', 'S2 S3', '2 of 5, no majority']);
+  expect(textsIn(dialog(), 'span:has(> strong)')).toEqual(['S1', 'S2 leader', 'S3', 'S4', 'S5']);
+  for (const [preset, sides] of Object.entries({
+    'Isolate the leader': ['S1 S3 S4 S5', 'S2'],
+    'Leader in the majority': ['S2 S3 S4', 'S1 S5'],
+    'Leader in the minority': ['S2 S3', 'S1 S4 S5'],
+  })) {
+    await activate(within(dialog()).getByText(preset));
+    expect(groups().filter((text) => text.startsWith('S'))).toEqual(sides);
+  }
+  await activateIn(within(dialog()).getByLabelText('Group of S4'), 'C', 'radio');
+  expect(textsIn(within(dialog()).getByLabelText('Group of S4'), '[aria-checked=true]')).toEqual(['C']);
+  await activateIn(dialog(), 'Apply');
+  expect(commands()).toEqual([{ type: 'partition', groups: [['S2', 'S3'], ['S1', 'S5'], ['S4']] }]);
+  expect(isDialogOpen()).toBe(false);
+
+  await openMenu(tools(), 'Partition', 'Heal the network');
+  expect(cutsOf(page)).toEqual([]);
+});
+
+it('changes the network and the disks, switches the tools and the autopilot, and crashes the leader', async () => {
+  const network = { latencyMs: [11, 27], loss: 0.05, duplicate: 0.08 } as const;
+  const { page, commands } = await openRun(
+    { cluster: { nodes: THREE_NODES }, network, disk: { fsyncMs: [3, 7] }, steps: [{ campaign: 'S3' }, { until: { leader: 'S3' } }] },
+    { everything: true },
+  );
+  await activateIn(tools(), 'Network: latency 11–27 ms, loss 5 %');
+  expect(textsIn(dialog(), 'output')).toEqual(['11–27 ms', '5 %', '8 %', '3–7 ms']);
+  for (const name of ['Latency, highest', 'Disk write, lowest']) {
+    const handle = within(dialog()).getByLabelText(name);
+    handle.focus();
+    fireEvent.keyDown(handle, { key: 'ArrowRight' });
+    await settle();
+  }
+  await activateIn(dialog(), 'Reordering', 'switch');
+  expect(commands()).toEqual([
+    { type: 'network', link: null, settings: { latencyMs: [11, 28] } },
+    { type: 'disk', settings: { fsyncMs: [4, 7] } },
+    { type: 'network', link: null, settings: { reorder: false } },
+  ]);
+  expect(textsIn(dialog(), 'output')).toEqual(['11–28 ms', '5 %', '8 %', '4–7 ms']);
+  await activate(within(tools()).getByText('11–28 ms, loss 5 %'));
+
+  const cutLinks = within(tools()).getByText('Cut links');
+  await activate(cutLinks);
+  expect(cutLinks.getAttribute('aria-pressed')).toBe('true');
+  await activateIn(screen.getByText(/^Drag a line across the links/), 'Cancel');
+  expect(cutLinks.getAttribute('aria-pressed')).toBe('false');
+
+  expect(textsIn(document.body, 'div[title] > [data-headline]')).toEqual(['S3 leads term 1.']);
+  await activateIn(tools(), 'Crash S3');
+  expect(commands()).toEqual([{ type: 'crash', node: 'S3' }]);
+  expect(within(tools()).getByLabelText('Crash leader').getAttribute('aria-disabled')).toBe('true');
+
+  await openMenu(tools(), 'More tools');
+  expect(checkedItems()).toEqual(['Autopilot: off']);
+  await choose('Autopilot: lively');
+  expect(textOf(screen.getByLabelText('Autopilot'))).toMatch(/^The autopilot is on \(lively\)/);
+  await activateIn(screen.getByLabelText('Autopilot'), 'Stop it');
+  expect(page.store.getState().autopilot).toBeNull();
+});
