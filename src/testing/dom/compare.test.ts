@@ -1,0 +1,75 @@
+/** DOM tests of comparing two clusters. */
+import { screen, within } from '@testing-library/dom';
+import { expect, it } from 'vitest';
+import { downloadFrom } from './support/fileTransfers.ts';
+import { openPage, user } from './support/page.tsx';
+import { clickIn, readRows, shownDialog, textOf, topBar } from './support/toolControls.ts';
+
+const DIALOG = 'Compare with a second cluster';
+
+it('compares the run with a cluster that differs in the chosen option', async () => {
+  const { cluster, page } = await openPage();
+  await cluster.open({ nodes: 2, seed: 42 });
+  // S2 has no peer left, so with PreVote it never raises its term.
+  await cluster.step({ crash: 'S1' });
+  const { term } = await cluster.step({ run: 700 });
+  expect(term).toBeGreaterThan(1);
+  await user.keyboard('v');
+  const dialog = await shownDialog(DIALOG);
+  expect(textOf(dialog)).toContain('The same so far.');
+  expect(within(dialog).getByText('Compare').closest('button')?.getAttribute('aria-disabled')).toBe('true');
+  await clickIn(dialog, /^CheckQuorum/, 'switch');
+  expect(textOf(dialog)).toContain('This cluster: off.');
+  await user.click(within(dialog).getByText('Leave it as it is'));
+  await clickIn(dialog, /^PreVote/, 'switch');
+  expect(textOf(dialog)).toContain('Differs in PreVote.');
+  await user.click(within(dialog).getByText('Compare'));
+
+  const column = screen.getByRole('region', { name: 'Comparison' });
+  expect(textOf(within(column).getByRole('heading', { level: 2 }))).toBe('What differs: PreVote');
+  const [a, b] = [screen.getByLabelText('Cluster A, PreVote off'), screen.getByLabelText('Cluster B, PreVote on')];
+  expect(within(a).queryByLabelText(new RegExp(`^S2, candidate, term ${term},`))).not.toBeNull();
+  expect(within(b).queryByLabelText(/^S2, .*, term 0,/)).not.toBeNull();
+  expect(textOf(screen.getByLabelText('Playhead of both clusters'))).toBe('APreVote offBPreVote on');
+  const metrics = () => readRows(screen.getByLabelText('Metrics of both clusters'));
+  expect(metrics()[0]).toEqual([`${term}`, 'Highest term', '0']);
+  await user.click(screen.getByText('All metrics'));
+  expect(metrics().slice(0, 5)).toEqual([
+    [`${term}`, 'Highest term', '0'],
+    ['none', 'Leader', 'none'],
+    [`${term}`, 'Elections held', '0'],
+    ['0', 'Leaders elected', '0'],
+    ['700 ms', 'Time without a working leader', '700 ms'],
+  ]);
+
+  const { text } = await downloadFrom(() => clickIn(column, 'Download B'));
+  expect(JSON.parse(text)).toHaveProperty('cluster.options', { preVote: true });
+  await clickIn(column, 'Change the comparison…');
+  expect(textOf(await shownDialog(DIALOG))).toContain('Differs in PreVote.');
+  await user.click(screen.getByText('Cancel'));
+  await user.click(within(b).getByLabelText(/^S1, down/));
+  expect(textOf(screen.getByRole('complementary'))).toContain('BPreVote on');
+  await clickIn(topBar(), 'Leave');
+  expect(page.store.getState().second).toBeNull();
+  expect(await cluster.now()).toMatchObject({ time: 700, term });
+});
+
+it('gives each side of a built-in comparison its verdict, and opens one alone at the same moment', async () => {
+  const { cluster, page } = await openPage();
+  await user.keyboard('v');
+  await user.click(within(await shownDialog(DIALOG)).getByText('Replacing a failed node'));
+  await user.keyboard('{End}');
+  const verdict = (letter: string) => screen.getByLabelText(`Verdict for ${letter}`);
+  const sentences = (letter: string) => within(verdict(letter)).getAllByRole('paragraph').map(textOf);
+  expect(sentences('A')).toEqual([
+    'Applied: x = 1 on S2, S3',
+    'A: The operator broke an assumption of Raft. After that, Leader Completeness was violated.',
+  ]);
+  expect(sentences('B')).toEqual(['Applied: x = 2 on S2, S3', 'B: No property is violated so far.']);
+
+  const { time } = await cluster.now();
+  await clickIn(verdict('B'), 'Open B alone');
+  expect(page.store.getState().second).toBeNull();
+  expect(textOf(topBar())).toContain('Replacing a failed node: the right way');
+  expect(await cluster.now()).toMatchObject({ time, violations: [], nodes: { S2: { state: { x: '2' } } } });
+});
