@@ -34,6 +34,20 @@ Element.prototype.animate = function (...call) {
   return animation;
 };
 
+// Browsers report a change of the selection afterwards. happy-dom does so at once, which CodeMirror refuses during an update.
+const dispatchOnDocument = document.dispatchEvent.bind(document);
+document.dispatchEvent = (event) => {
+  if (event.type !== 'selectionchange' || event.target !== null) return dispatchOnDocument(event);
+  queueMicrotask(() => dispatchOnDocument(event));
+  return true;
+};
+
+// CodeMirror adds style sheets. Matching them against each element would make every later query by role several times slower.
+Object.defineProperty(HTMLStyleElement.prototype, 'sheet', { value: null });
+
+// With these, React's development build describes each render for a profiler and a debugger, which slows the tests.
+Object.assign(console, { timeStamp: undefined, createTask: undefined });
+
 const CHARACTER_WIDTH = 7;
 
 /** A canvas context that accepts every call and draws nothing. */

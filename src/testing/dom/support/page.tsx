@@ -21,6 +21,7 @@ import { loadWords } from '../../../ui/state/language.tsx';
 import { setLayoutPreferences } from '../../../ui/state/layoutStore.ts';
 import { uiStore } from '../../../ui/state/uiStore.ts';
 import { createUserCodeProgram } from '../../../userCode/userCodeProgram.ts';
+import { isolateEditorState, stopFuzzers } from './editorState.ts';
 import { resetModuleStores } from './loadModules.ts';
 import { createPlaybackFrames, drawFrame, drawFramesUntil } from './time.ts';
 
@@ -72,6 +73,7 @@ export function openTab({ address = '', everything = false, phone = false }: Pag
   setLayoutPreferences({ everything });
   vi.spyOn(runStorage, 'createIndexedDbStorage').mockReturnValue(new AutosaveBrowser().storage);
   allowUserCode(createUserCodeProgram);
+  isolateEditorState();
   const engine = (): FakeEngineWorker => new FakeEngineWorker();
   const page = createPlaygroundPage({ engine, thread: startSandboxThread, frames: createPlaybackFrames(), beats: () => undefined });
   tab = { page, root: createRoot(document.body.appendChild(document.createElement('div'))), listeners, errors };
@@ -132,6 +134,7 @@ export async function closePage(): Promise<void> {
   tab = null;
   root.unmount();
   page.pause();
+  stopFuzzers();
   listeners.abort();
   resetModuleStores();
   await drawFrame();

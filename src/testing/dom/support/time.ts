@@ -20,8 +20,8 @@ export function createPlaybackFrames(): AnimationFrameLoop {
   return new AnimationFrameLoop({ request: (callback) => void setTimeout(() => callback(now()), FRAME_MS), now, report: reportError });
 }
 
-/** Waits for the work that takes real time: the engines, imports and rendering. */
-async function finishWork(): Promise<void> {
+/** Waits for the work that takes real time: the engines, imports and rendering. The clock stands still. */
+export async function finishWork(): Promise<void> {
   await vi.dynamicImportSettled();
   for (let turn = 0; turn < REACT_TURNS; turn += 1) {
     await waitForEngines();

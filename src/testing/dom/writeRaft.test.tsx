@@ -1,48 +1,35 @@
-/** Tests the course "Write Raft" in a page whose engine and sandbox run on this thread: its documents, its column and its ending. */
-import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { runToCompletion } from '../../../base/resumable.ts';
-import { courseSteps } from '../../../grader/course/courseSteps.ts';
-import { splitDeclarations } from '../../../grader/course/declarations.ts';
-import { coursePartStarterSource } from '../../../grader/course/stepSources.ts';
-import type { CodeGradeResult, GradeRequest } from '../../../grader/testVerdict.ts';
-import { editorWords } from '../../../i18n/en/editorWords.ts';
-import { writeRaftCourseWords } from '../../../i18n/en/writeRaftWords.ts';
-import { minimalFailureReasonFormatter } from '../../../scenarios/decodedScenario.ts';
-import { writeCodeTaskLink } from '../../../session/homework/codeHomework.ts';
-import { readRunLink } from '../../../session/links/link.ts';
-import * as jobs from '../../../session/sandbox/jobs.ts';
-import { sandboxJobsByName, type SandboxJob } from '../../../session/sandbox/jobTable.ts';
-import { MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE as FULL_RAFT, SNAPSHOT_RAFT_SOURCE } from '../../../userCode/sources/variants.ts';
-import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
-import { EditorNotices, SwitchCodeNowMenu } from '../../features/editor/CodeStatus.tsx';
-import { CourseEndingColumn } from '../../features/editor/CourseEnding.tsx';
-import { HomeworkColumn } from '../../features/editor/HomeworkColumn.tsx';
-import { CourseStepColumn } from '../../features/editor/TaskColumn.tsx';
-import { TestsStatus } from '../../features/editor/TestList.tsx';
-import { syntaxHighlightLine } from '../../features/editor/editorSetup.ts';
-import { browserHistoryWriter } from '../../state/address/historyWriter.ts';
-import { editorStore } from '../../state/editor/editorStore.ts';
-import { editorSyncStore } from '../../state/editor/editorSync.ts';
-import { findCourseExercise, saveExerciseProgress } from '../../state/editor/exercises.ts';
-import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../state/editor/openEditor.ts';
-import { openExercise, showExerciseSolution } from '../../state/editor/openExercise.ts';
-import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { createRenderedPage, stubBrowserGlobals } from '../renderedPage.testkit.tsx';
-import { onlyInFullTier } from '../../../testing/sweep.ts';
-
-// The editor's stores keep their subscribers for good, so this file shares its modules with no other.
-vi.hoisted(() => vi.resetModules());
-afterAll(() => void vi.resetModules());
-
-// A server renders each store's initial state. These tests need the current one.
-vi.mock('react', async (original) => {
-  const react = await original<typeof import('react') & { default: object }>();
-  const current = { useSyncExternalStore: <T,>(_: unknown, read: () => T): T => read() };
-  Object.assign(react.default, current);
-  return { ...react, ...current };
-});
-
-const { page, html } = createRenderedPage();
+/** DOM tests of the course "Write Raft" that render one view at a time: its documents, its column and its ending. */
+import { screen } from '@testing-library/dom';
+import type { ReactNode } from 'react';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { courseSteps } from '../../grader/course/courseSteps.ts';
+import { splitDeclarations } from '../../grader/course/declarations.ts';
+import { coursePartStarterSource } from '../../grader/course/stepSources.ts';
+import type { CodeGradeResult, GradeRequest } from '../../grader/testVerdict.ts';
+import { editorWords } from '../../i18n/en/editorWords.ts';
+import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
+import type { PageController } from '../../session/contract/page.ts';
+import { writeCodeTaskLink } from '../../session/homework/codeHomework.ts';
+import { readRunLink } from '../../session/links/link.ts';
+import * as jobs from '../../session/sandbox/jobs.ts';
+import { MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE as FULL_RAFT, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { EditorNotices, SwitchCodeNowMenu } from '../../ui/features/editor/CodeStatus.tsx';
+import { CourseEndingColumn } from '../../ui/features/editor/CourseEnding.tsx';
+import { HomeworkColumn } from '../../ui/features/editor/HomeworkColumn.tsx';
+import { CourseStepColumn } from '../../ui/features/editor/TaskColumn.tsx';
+import { TestsStatus } from '../../ui/features/editor/TestList.tsx';
+import { syntaxHighlightLine } from '../../ui/features/editor/editorSetup.ts';
+import { editorStore } from '../../ui/state/editor/editorStore.ts';
+import { editorSyncStore } from '../../ui/state/editor/editorSync.ts';
+import { findCourseExercise, saveExerciseProgress } from '../../ui/state/editor/exercises.ts';
+import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../ui/state/editor/openEditor.ts';
+import { openExercise, showExerciseSolution } from '../../ui/state/editor/openExercise.ts';
+import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from '../../ui/state/editor/savedSources.ts';
+import { onlyInFullTier } from '../sweep.ts';
+import { settle, settleAfter } from './support/page.tsx';
+import { standInForJobs } from './support/sandboxJobs.ts';
+import { openViewTab, type ViewTab } from './support/singleView.tsx';
 
 /** Stands in for the grader, which has its own tests. Code passes unless it contains the word "wrong". */
 function grade({ code: { text }, quick }: GradeRequest): CodeGradeResult {
@@ -53,55 +40,43 @@ function grade({ code: { text }, quick }: GradeRequest): CodeGradeResult {
   return { verdicts: verdicts.slice(0, quick === true ? 1 : 2), worst: null, randomRuns: 0, cleanRuns: 0 };
 }
 
-const idle = (): Promise<void> => vi.waitFor(() => expect(page.store.getState().pending).toBe(0), { timeout: 120_000 });
+let page: PageController;
+let show: ViewTab['show'];
 
-beforeEach(() => {
-  stubBrowserGlobals();
-  vi.spyOn(browserHistoryWriter, 'replaceHash').mockReturnValue();
-  vi.spyOn(jobs, 'startJob').mockImplementation((job, input) => {
-    const result =
-      job === 'judge'
-        ? grade(input as GradeRequest)
-        : runToCompletion((sandboxJobsByName[job] as SandboxJob)(input as never, () => 0, minimalFailureReasonFormatter));
-    return Promise.resolve({ is: 'done', result: result as never });
-  });
+beforeEach(async () => {
+  standInForJobs({ judge: grade });
+  ({ page, show } = await openViewTab());
 });
 
-afterEach(async () => {
-  await idle();
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
-});
-
+const textOf = async (view: ReactNode): Promise<string> => (await show(view)).textContent;
 const openDocument = () => editorStore.getState().open ?? expect.unreachable();
 const type = (text: string): void => openDocument().kept.replace(text, 'version');
 
 async function open(id: string): Promise<void> {
-  expect(await openExercise(page, id)).toBe(true);
-  await idle();
+  expect(await settleAfter(openExercise(page, id))).toBe(true);
 }
 
 it('invites to the exercises until the first edit, and opens the first rule without a warning or its answer', async () => {
-  const notices = (): Promise<string> => html(<EditorNotices open={openDocument()} />);
-  await openEditor(page);
+  const notices = (): Promise<string> => textOf(<EditorNotices open={openDocument()} />);
+  await settleAfter(openEditor(page));
   expect(await notices()).toMatch(/Try to break it.*Start with one rule.*Write it step by step/);
   type(`${WHOLE_RAFT}// Mine.\n`);
   expect(await notices()).not.toContain('Try to break it');
-  await idle();
+  await settle();
 
-  await openExercise(page, 'rule');
-  await idle();
+  await open('rule');
   expect([openDocument().place, editorSyncStore.getState().checked?.runs]).toEqual(['rule/quorumSize', true]);
   expect(editorSyncStore.getState().checked?.slips).not.toContainEqual(expect.objectContaining({ kind: 'noHandlers' }));
   expect(page.first.store.getState().frame.hidesConclusions).toBe(true);
   showExerciseSolution(findCourseExercise('rule/quorumSize') ?? expect.unreachable());
-  await idle();
+  await settle();
   expect(page.first.store.getState().frame.hidesConclusions).toBe(false);
 
   saveExerciseProgress('stand', { done: true });
-  await openExercise(page, 'course');
+  await open('course');
   expect(openDocument().place).toBe('count');
-  expect(await html(<CourseStepColumn />)).toMatch(/<button[^>]*><code>onRequestVoteReply<.*<button[^>]*><code>isMajority</);
+  const links = (await show(<CourseStepColumn />)).querySelectorAll('button > code');
+  expect([...links].map(({ textContent }) => textContent)).toEqual(['onRequestVoteReply', 'isMajority']);
 });
 
 it('gives every document its own file name', async () => {
@@ -116,7 +91,7 @@ it('gives every document its own file name', async () => {
 onlyInFullTier(it)('offers a student’s earlier code in a reworded task, until they write something there', async () => {
   const columnOf = async (title: string, stage: 'vote' | 'stand'): Promise<string> => {
     await open(writeCodeTaskLink({ title, text: '', stage }).slice(1));
-    return html(<HomeworkColumn />);
+    return textOf(<HomeworkColumn />);
   };
   const { earlierCode, copyEarlierCode } = writeRaftCourseWords.homework;
   expect(await columnOf('First', 'vote')).not.toContain(copyEarlierCode);
@@ -125,7 +100,7 @@ onlyInFullTier(it)('offers a student’s earlier code in a reworded task, until 
   expect(await columnOf('Second', 'vote')).toContain(earlierCode('First'));
   expect(await columnOf('Third', 'vote')).toContain(earlierCode('First'));
   type(`${openDocument().start}// New.\n`);
-  expect(await html(<HomeworkColumn />)).not.toContain(copyEarlierCode);
+  expect(await textOf(<HomeworkColumn />)).not.toContain(copyEarlierCode);
 });
 
 describe('with functions that aren’t adapted to snapshots', () => {
@@ -135,7 +110,7 @@ describe('with functions that aren’t adapted to snapshots', () => {
   it('keeps them in a later step about snapshots, and says where to adapt them', async () => {
     await open('install');
     expect(editorStore.getState().text).toContain(commit);
-    expect(await html(<CourseStepColumn />)).toMatch(/tests will fail: commit\..*Go to part 7, step 1/);
+    expect(await textOf(<CourseStepColumn />)).toMatch(/tests will fail: commit\..*Go to part 7, step 1/);
   });
 
   it('doesn’t change code that was already saved for a snapshot step', async () => {
@@ -144,7 +119,7 @@ describe('with functions that aren’t adapted to snapshots', () => {
     getSavedCodeDocument('step/snapshots', start).replace(SNAPSHOT_RAFT_SOURCE, 'version');
     await open('snapshots');
     expect(editorStore.getState().text).toBe(SNAPSHOT_RAFT_SOURCE);
-    expect(await html(<CourseStepColumn />)).not.toContain('tests will fail');
+    expect(await textOf(<CourseStepColumn />)).not.toContain('tests will fail');
   });
 });
 
@@ -162,13 +137,13 @@ it.each([
 describe('the ending', () => {
   const words = writeRaftCourseWords.ending;
   const claims = async (): Promise<string[]> => {
-    const markup = await html(<CourseEndingColumn />);
+    const text = await textOf(<CourseEndingColumn />);
     const sentences = { ...words.headlines, savedForYou: words.savedForYou, noSnapshots: words.noSnapshots };
-    return Object.entries(sentences).flatMap(([key, sentence]) => (markup.includes(sentence) ? [key] : []));
+    return Object.entries(sentences).flatMap(([key, sentence]) => (text.includes(sentence) ? [key] : []));
   };
   const claimsAbout = async (text: string): Promise<string[]> => {
     type(text);
-    await idle();
+    await settle();
     return claims();
   };
 
@@ -176,11 +151,11 @@ describe('the ending', () => {
     await open('hold-out');
     expect(await claimsAbout(SNAPSHOT_RAFT_SOURCE)).toEqual(['partial', 'savedForYou']);
     expect(await claimsAbout(`${WHOLE_RAFT}export const savesByHand = true;`)).toEqual(['partial', 'noSnapshots']);
-    expect(await html(<CourseStepColumn />)).toContain(words.noSnapshots);
+    expect(await textOf(<CourseStepColumn />)).toContain(words.noSnapshots);
     expect(await claimsAbout(FULL_RAFT)).toEqual(['complete']);
     type(`${FULL_RAFT}// wrong`);
     expect(await claims()).toEqual(['testing']);
-    await idle();
+    await settle();
     expect(await claims()).toEqual(['failing']);
     expect(await claimsAbout(`${FULL_RAFT}(`)).toEqual(['failing']);
   });
@@ -188,9 +163,9 @@ describe('the ending', () => {
   it('counts the steps that were skipped', async () => {
     await open('hold-out');
     for (const { id } of courseSteps) if (id !== 'terms') saveExerciseProgress(id, { written: {} });
-    expect(await html(<CourseEndingColumn />)).toMatch(/You skipped 1 step .*Go to part 2, step 2/);
+    expect(await textOf(<CourseEndingColumn />)).toMatch(/You skipped 1 step .*Go to part 2, step 2/);
     saveExerciseProgress('terms', { written: {} });
-    expect(await html(<CourseEndingColumn />)).not.toContain('You skipped');
+    expect(await textOf(<CourseEndingColumn />)).not.toContain('You skipped');
   });
 
   it('links to the code, and plays with it without losing the user’s own Raft', async () => {
@@ -199,7 +174,7 @@ describe('the ending', () => {
     await open('hold-out');
     type(FULL_RAFT);
     const notify = vi.spyOn(page, 'notify');
-    await copyToMyRaft(page);
+    await settleAfter(copyToMyRaft(page));
     expect([openDocument().name, page.first.store.getState().setup.cluster.code?.text]).toEqual(['mine', FULL_RAFT]);
     notify.mock.lastCall?.[2]?.run();
     expect(editorStore.getState().text).toBe(SNAPSHOT_RAFT_SOURCE);
@@ -209,13 +184,12 @@ describe('the ending', () => {
 onlyInFullTier(it)('keeps the results of the long tests for the same code in the user’s own Raft', async () => {
   await open('hold-out');
   type(`${FULL_RAFT}// Tested.`);
-  await idle();
-  await copyToMyRaft(page);
-  await idle();
-  expect(await html(<TestsStatus />)).toContain('>All 2 tests pass.<');
+  await settle();
+  await settleAfter(copyToMyRaft(page));
+  expect(await textOf(<TestsStatus />)).toBe('All 2 tests pass.');
   type(`${FULL_RAFT}// Changed.`);
-  await idle();
-  expect(await html(<TestsStatus />)).toContain(writeRaftCourseWords.testList.longNotRun);
+  await settle();
+  expect(await textOf(<TestsStatus />)).toContain(writeRaftCourseWords.testList.longNotRun);
 });
 
 onlyInFullTier(it)('offers to undo the solution until the next edit, also after a visit to another step', async () => {
@@ -223,26 +197,27 @@ onlyInFullTier(it)('offers to undo the solution until the next edit, also after 
   await open('send');
   showExerciseSolution(findCourseExercise('send') ?? expect.unreachable());
   await open('append');
-  expect(await html(<CourseStepColumn />)).not.toContain(undoSolution);
+  expect(await textOf(<CourseStepColumn />)).not.toContain(undoSolution);
   await open('send');
-  expect(await html(<CourseStepColumn />)).toContain(undoSolution);
+  expect(await textOf(<CourseStepColumn />)).toContain(undoSolution);
   type(`${editorStore.getState().text}// Mine.`);
-  expect(await html(<CourseStepColumn />)).not.toContain(undoSolution);
+  expect(await textOf(<CourseStepColumn />)).not.toContain(undoSolution);
 });
 
 it('says why a step passes before any edit', async () => {
   await open('repair');
-  expect(await html(<CourseStepColumn />)).toContain('already passes');
+  expect(await textOf(<CourseStepColumn />)).toContain('already passes');
   type(`${editorStore.getState().text}// Mine.`);
-  await idle();
-  expect(await html(<CourseStepColumn />)).not.toContain('already passes');
+  await settle();
+  expect(await textOf(<CourseStepColumn />)).not.toContain('already passes');
 });
 
 onlyInFullTier(it)('offers no rolling upgrade in an exercise', async () => {
   await open('vote');
   showExerciseSolution(findCourseExercise('vote') ?? expect.unreachable());
-  await idle();
-  expect(await html(<SwitchCodeNowMenu />)).toBe('');
+  await settle();
+  expect(await textOf(<SwitchCodeNowMenu />)).toBe('');
+  expect(screen.queryByRole('button')).toBeNull();
 });
 
 it('colours keywords, function names and literals', () => {
@@ -263,16 +238,16 @@ it('stays out of the editor if the user leaves while their edited Raft is being 
     await leaveEditor(page);
     return jobs.startJob(job, input);
   });
-  expect(await openEditor(page)).toBe(false);
+  expect(await settleAfter(openEditor(page))).toBe(false);
   expect(page.first.store.getState().setup.cluster.code).toBeUndefined();
 });
 
 it('ends in the editor if that is opened again before Leave has finished', async () => {
-  await openEditor(page);
+  await settleAfter(openEditor(page));
   page.pause();
-  await idle();
-  await Promise.all([leaveEditor(page), openEditor(page)]);
+  await settle();
+  await settleAfter(Promise.all([leaveEditor(page), openEditor(page)]));
   page.pause();
-  await idle();
+  await settle();
   expect(page.first.store.getState().setup.cluster.code).toBeDefined();
 });

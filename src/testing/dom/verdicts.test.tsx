@@ -2,73 +2,60 @@
  * Checks that no view claims success wrongly. Each view that can say "holds", "passes" or "nothing wrong" is rendered in a state
  * where it must say so, and in states where it must not.
  */
-import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { fireEvent, screen } from '@testing-library/dom';
+import type { ReactNode } from 'react';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { ClientHistoryChecker } from '../../checking/linearizability/clientHistoryChecker.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import type { FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { minimalFailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import type { InvariantStatus } from '../../session/contract/frame.ts';
+import type { PageController } from '../../session/contract/page.ts';
 import { threeNodeSetup } from '../../session/engine/page.testkit.ts';
 import { parseClassCodeAnswers, type CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { trustCode } from '../../session/page/code/consent.ts';
-import * as jobs from '../../session/sandbox/jobs.ts';
-import { sandboxJobsByName, type SandboxJob } from '../../session/sandbox/jobTable.ts';
 import { englishWords } from '../../i18n/en/en.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
-import * as buttons from '../components/Button.tsx';
-import { CodeSubmissionsTable } from '../features/homework/CodeHomework.tsx';
-import { getBackgroundFuzzer, backgroundFuzzStore } from '../features/fuzzer/backgroundFuzzer.ts';
-import { BackgroundFuzzStatus } from '../features/fuzzer/CounterexampleColumn.tsx';
-import { FuzzPanel } from '../features/fuzzer/FuzzPanel.tsx';
-import { fuzzStore, type FuzzTestState } from '../features/fuzzer/fuzzStore.ts';
-import { InvariantList } from '../features/invariants/InvariantList.tsx';
-import { InvariantsStatusBadge } from '../features/invariants/InvariantsStatusBadge.tsx';
-import { useStepUnitDisabledReason } from '../features/transport/StepButtons.tsx';
-import { RuleVerdictView } from '../features/editor/RuleColumn.tsx';
-import { browserHistoryWriter } from '../state/address/historyWriter.ts';
-import { editorStore } from '../state/editor/editorStore.ts';
-import { CourseTitle } from './editor/CourseTitle.tsx';
-import * as titles from './frame/OpenRunTitle.tsx';
-import * as files from '../state/files.ts';
-import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../state/editor/openExercise.ts';
+import { loadPopupComponents } from '../../ui/components/Menu.tsx';
+import { CodeSubmissionsTable } from '../../ui/features/homework/CodeHomework.tsx';
+import { getBackgroundFuzzer, backgroundFuzzStore } from '../../ui/features/fuzzer/backgroundFuzzer.ts';
+import { BackgroundFuzzStatus } from '../../ui/features/fuzzer/CounterexampleColumn.tsx';
+import { FuzzPanel } from '../../ui/features/fuzzer/FuzzPanel.tsx';
+import { fuzzStore, type FuzzTestState } from '../../ui/features/fuzzer/fuzzStore.ts';
+import { InvariantList } from '../../ui/features/invariants/InvariantList.tsx';
+import { InvariantsStatusBadge } from '../../ui/features/invariants/InvariantsStatusBadge.tsx';
+import { useStepUnitDisabledReason } from '../../ui/features/transport/StepButtons.tsx';
+import { RuleVerdictView } from '../../ui/features/editor/RuleColumn.tsx';
+import { editorStore } from '../../ui/state/editor/editorStore.ts';
+import { CourseTitle } from '../../ui/app/editor/CourseTitle.tsx';
+import * as files from '../../ui/state/files.ts';
+import { openExercise, showRuleExerciseSolution, showExerciseSolution } from '../../ui/state/editor/openExercise.ts';
 import {
   findCourseExercise,
   saveExerciseProgress,
   exerciseProgressOf,
   type RuleExerciseRef,
   ruleExerciseIds,
-} from '../state/editor/exercises.ts';
-import { ExercisePresentationView, PresentedExerciseCode } from './editor/CourseParts.tsx';
-import { createRenderedPage, stubBrowserGlobals } from './renderedPage.testkit.tsx';
-import { onlyInFullTier } from '../../testing/sweep.ts';
+} from '../../ui/state/editor/exercises.ts';
+import { ExercisePresentationView, PresentedExerciseCode } from '../../ui/app/editor/CourseParts.tsx';
+import { onlyInFullTier } from '../sweep.ts';
+import { click, settle, settleAfter } from './support/page.tsx';
+import { standInForJobs } from './support/sandboxJobs.ts';
+import { openViewTab, type ViewTab } from './support/singleView.tsx';
+import { finishWork, passTimeUntil } from './support/time.ts';
 
-// The editor's stores keep their subscribers for good, so this file shares its modules with no other.
-vi.hoisted(() => vi.resetModules());
-afterAll(() => void vi.resetModules());
+let page: PageController;
+let show: ViewTab['show'];
 
-// A server renders each store's initial state. These tests need the current one.
-vi.mock('react', async (original) => {
-  const react = await original<typeof import('react') & { default: object }>();
-  const current = { useSyncExternalStore: <T,>(_: unknown, read: () => T): T => read() };
-  Object.assign(react.default, current);
-  return { ...react, ...current };
-});
-vi.mock('../features/editor/UserCodeEditor.tsx', () => ({ UserCodeEditor: () => null }));
-
-const { page, html } = createRenderedPage();
-
-beforeEach(stubBrowserGlobals);
-
-afterEach(() => {
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
+beforeEach(async () => {
+  ({ page, show } = await openViewTab());
 });
 
+/** Returns a view's markup, because an icon or an attribute can claim success too. */
+const html = async (view: ReactNode): Promise<string> => (await show(view)).innerHTML;
 const textOf = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '');
-const until = <T,>(check: () => T | Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 120_000 });
 const CHECK_MARK = 'lucide-check';
 
 const violation = { property: '', time: 5, event: 9, detail: { kind: 'noVoter', node: 'S1', index: 2 } as const, nodes: [], index: null };
@@ -86,12 +73,11 @@ describe('the invariants', () => {
   const pills = async (): Promise<string[]> => [await html(<InvariantsStatusBadge />), await html(<InvariantsStatusBadge short />)];
 
   it('don’t read as holding once the linearizability check has given up', async () => {
-    await page.newRun(threeNodeSetup);
     for (const pill of await pills()) expect(pill).toContain(CHECK_MARK);
     expect(await html(<WhyNotStepByViolation />)).toContain(englishWords.transport.grain.noViolation);
 
     vi.spyOn(ClientHistoryChecker.prototype, 'verdict', 'get').mockReturnValue('unknown');
-    await page.newRun(threeNodeSetup);
+    await settleAfter(page.newRun(threeNodeSetup));
     for (const pill of await pills())
       expect([pill, textOf(pill)]).toEqual([expect.not.stringMatching(HOLDS), expect.stringMatching(/unknown/)]);
     expect(await html(<WhyNotStepByViolation />)).not.toContain(englishWords.transport.grain.noViolation);
@@ -100,7 +86,6 @@ describe('the invariants', () => {
   });
 
   it('don’t read as holding when any one is violated, also outside the paper’s five', async () => {
-    await page.newRun(threeNodeSetup);
     const { invariants } = page.first.store.getState().frame;
     expect(invariants.filter(({ figure3 }) => !figure3).length).toBeGreaterThan(5);
     for (const { property } of invariants) {
@@ -137,86 +122,108 @@ describe('fuzzing with no counterexample', () => {
   });
 
   /** Runs one round of background fuzzing, in which each job has the given result. */
-  async function inBackground(name: string, text: string, results: Record<string, unknown>): Promise<void> {
-    vi.spyOn(jobs, 'startJob').mockImplementation((job) => Promise.resolve({ is: 'done', result: results[job] as never }));
+  async function inBackground(text: string, hunt: FuzzProgress, findAgain: 'unknown' | null = null): Promise<void> {
+    standInForJobs({ hunt: () => hunt, findAgain: () => findAgain });
     trustCode(text);
-    getBackgroundFuzzer().setCode(name, { text }, true);
-    await until(() => expect(backgroundFuzzStore.getState().phase).toBe('resting'));
+    getBackgroundFuzzer().setCode('mine', { text }, true);
+    await passTimeUntil(() => backgroundFuzzStore.getState().phase === 'resting');
   }
 
   it.each([[{ incomplete: 1 }, true], ...weak.map((each) => [each, false] as const)] as const)(
     'in the background, with %j, says “no failure”: %s',
     async (progress, isClean) => {
-      await inBackground(JSON.stringify(progress), WHOLE_RAFT, { hunt: { ...clean, ...progress } });
-      expect(textOf(await html(<BackgroundFuzzStatus />))).toMatch(isClean ? /^9 runs .*no failure/ : /^No verdict/);
+      // The status line tells the fuzzer which code the editor has, so it must be rendered first.
+      const status = await show(<BackgroundFuzzStatus />);
+      await inBackground(WHOLE_RAFT, { ...clean, ...progress });
+      expect(status.textContent).toMatch(isClean ? /^9 runs .*no failure/ : /^No verdict/);
     },
   );
 
   it.each([
     [null, true],
     ['unknown', false],
-  ])('in the background, when a counterexample’s rerun is %s, calls it fixed: %s', async (findAgain, isFixed) => {
+  ] as const)('in the background, when a counterexample’s rerun is %s, calls it fixed: %s', async (findAgain, isFixed) => {
     const { counterexample } = runToCompletion(runFuzzer({ bugs: ['half-is-enough'] }, 1, { polish: 0 }));
-    await inBackground(`${findAgain}`, 'wrong', { hunt: { ...clean, counterexample } });
-    await inBackground(`${findAgain}`, 'changed', { hunt: clean, findAgain });
+    await inBackground('wrong', { ...clean, counterexample });
+    await inBackground('changed', clean, findAgain);
     expect(backgroundFuzzStore.getState()).toMatchObject({ counterexample: null, fixed: isFixed ? counterexample : null });
   });
 });
 
 describe('Write Raft', () => {
-  beforeEach(() => {
-    vi.spyOn(browserHistoryWriter, 'replaceHash').mockReturnValue();
-    vi.spyOn(jobs, 'startJob').mockImplementation((job, input) =>
-      Promise.resolve({
-        is: 'done',
-        result: runToCompletion((sandboxJobsByName[job] as SandboxJob)(input as never, () => 0, minimalFailureReasonFormatter)) as never,
-      }),
-    );
+  beforeEach(async () => {
+    standInForJobs();
+    await loadPopupComponents();
   });
-  afterEach(() => until(() => expect(page.store.getState().pending).toBe(0)));
 
   const type = (change: (text: string) => string): void =>
     editorStore.getState().open?.kept.replace(change(editorStore.getState().text), 'version');
-  /** Counts the parts that the top bar's menu marks as done. */
+  const title = <CourseTitle onLeave={() => undefined} />;
+  /** Counts the parts that the top bar's menu marks as done. `click` would wait for the verdict on an edit. */
   const doneParts = async (): Promise<number> => {
-    vi.spyOn(titles, 'OpenRunTitle').mockImplementation(({ progress }) => <>{JSON.stringify(progress?.menu?.entries)}</>);
-    return (await html(<CourseTitle onLeave={() => undefined} />)).split(writeRaftCourseWords.column.done).length - 1;
+    if (screen.queryByRole('menu') === null) fireEvent.keyDown(screen.getByTitle('Parts'), { key: 'Enter' });
+    await finishWork();
+    return screen.getByRole('menu').textContent.split(writeRaftCourseWords.column.done).length - 1;
   };
 
   it('a step is passed, in the menu of parts and in the presenter, only while the editor has the text that passed', async () => {
     const place = findCourseExercise('terms') ?? expect.unreachable();
-    const presented = async (): Promise<string> =>
-      /<div[^>]*test_.*/.exec(await html(<ExercisePresentationView onNotes={() => undefined} />))?.[0] ?? expect.unreachable();
-    const expectFailure = () => until(async () => expect(await presented()).toContain('data-is="notYet"'));
+    const presented = async (): Promise<string> => {
+      await finishWork();
+      return screen.getByTestId('slide').querySelector('[class*=test_]')?.outerHTML ?? expect.unreachable();
+    };
+    const expectFailure = async (): Promise<void> => expect(await settle().then(presented)).toContain('data-is="notYet"');
     const GOOD = /data-is="passed"|All \d+ tests pass/;
     saveExerciseProgress('vote', { done: true });
-    expect(await openExercise(page, place.id)).toBe(true);
+    expect(await settleAfter(openExercise(page, place.id))).toBe(true);
+    await show(
+      <>
+        {title}
+        <div data-testid="slide">
+          <ExercisePresentationView onNotes={() => undefined} />
+        </div>
+      </>,
+    );
     await expectFailure();
     expect([await doneParts(), exerciseProgressOf(place.id)?.done]).toEqual([0, false]);
 
     showExerciseSolution(place);
-    await until(async () => expect(await presented()).toMatch(GOOD));
+    await settle();
+    expect(await presented()).toMatch(GOOD);
     expect(await doneParts()).toBe(1);
     saveExerciseProgress('vote', { done: false });
     expect(await doneParts()).toBe(0);
     saveExerciseProgress('vote', { done: true });
 
     type((text) => text.replace('isFree && isUpToDate', 'true'));
-    const [now, stages] = await Promise.all([presented(), doneParts()]);
-    expect([now, stages]).toEqual([expect.not.stringMatching(GOOD), 0]);
+    expect([await presented(), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), 0]);
     await expectFailure();
     expect([await presented(), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), 0]);
   });
 
   onlyInFullTier(it)('a solved rule says that every property holds only while that is so on the stage', async () => {
     const place = findCourseExercise('rule/quorumSize') as RuleExerciseRef;
-    const ruling = (): Promise<string> => html(<RuleVerdictView place={place} />);
+    const markupOf = async (testId: string): Promise<string> => {
+      await finishWork();
+      return screen.getByTestId(testId).innerHTML;
+    };
+    const ruling = (): Promise<string> => markupOf('ruling');
     for (const id of ruleExerciseIds) saveExerciseProgress(id, { done: id !== place.id });
-    await openExercise(page, place.id);
-    showExerciseSolution(place);
-    await until(async () =>
-      expect([await ruling(), page.store.getState().pending]).toEqual([expect.stringContaining(writeRaftCourseWords.rule.clean), 0]),
+    await settleAfter(openExercise(page, place.id));
+    await show(
+      <>
+        {title}
+        <div data-testid="ruling">
+          <RuleVerdictView place={place} />
+        </div>
+        <div data-testid="slide">
+          <PresentedExerciseCode />
+        </div>
+      </>,
     );
+    showExerciseSolution(place);
+    await settle();
+    expect(await ruling()).toContain(writeRaftCourseWords.rule.clean);
     const solved = await doneParts();
 
     for (const change of [{ violation }, { violation: null, undecided: true } as const]) {
@@ -227,10 +234,10 @@ describe('Write Raft', () => {
 
     const GOOD = new RegExp(`${CHECK_MARK}|${writeRaftCourseWords.rule.headlines.right}|${writeRaftCourseWords.rule.clean}`);
     showRuleExerciseSolution(place, place.exercise.temptingMistake);
-    const [presented, stages] = await Promise.all([html(<PresentedExerciseCode />), doneParts()]);
-    expect([presented, stages]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
-    await until(async () => expect(await ruling()).toContain('data-verdict="wrong"'));
-    expect([await html(<PresentedExerciseCode />), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
+    expect([await markupOf('slide'), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
+    await settle();
+    expect(await ruling()).toContain('data-verdict="wrong"');
+    expect([await markupOf('slide'), await doneParts()]).toEqual([expect.not.stringMatching(GOOD), solved - 1]);
   });
 });
 
@@ -251,7 +258,6 @@ it('code homework counts as passed only the graded answers that are no duplicate
   const read =
     parseClassCodeAnswers(`name,link\n${handed.map(([name, hash]) => `${name},${hash}`).join('\n')}`, null) ?? expect.unreachable();
   const rows = read.rows.map((row, i) => ({ ...row, verdict: handed[i]?.[2] ?? expect.unreachable() }));
-  const drawButton = vi.spyOn(buttons, 'Button');
   const save = vi.spyOn(files, 'downloadTextFile').mockReturnValue();
   const markup = await html(<CodeSubmissionsTable batch={{ ...read, rows, terms: { seed: 1, version: '1' } }} />);
 
@@ -261,7 +267,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
   expect(cells.map(textOf)).toEqual(handed.map((each) => each[3]));
   expect(cells.filter((cell) => cell.includes(CHECK_MARK) || cell.includes('data-is="passed"'))).toEqual([cells[2]]);
 
-  drawButton.mock.calls.find(([{ children }]) => children === 'Save as CSV')?.[0].onClick?.(null as never);
+  await click('Save as CSV');
   const [, ...lines] = (save.mock.calls[0]?.[0] ?? '').trim().split('\n');
   expect(lines.map((line) => line.split(',', 2))).toEqual(handed.map(([name, , , verdict]) => [name, verdict]));
 });
