@@ -1,8 +1,9 @@
 /** DOM tests of the automatic clients: the dialog that adds one, and the *Clients* tab. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { labelled, openSampleRun, textsOf } from './sampleRun.testkit.ts';
-import { user } from './support/page.tsx';
+import { labelled, textsIn } from './support/queries.ts';
+import { user } from './support/input.ts';
+import { openSampleRun } from './support/sampleRun.ts';
 
 it('starts a client with the settings in the dialog, shows its operations, and stops only that client', async () => {
   const { cluster, state } = await openSampleRun({ panel: 'clients' });
@@ -34,16 +35,16 @@ it('starts a client with the settings in the dialog, shows its operations, and s
     loss: 0.005,
     remembers: true,
   });
-  expect(textsOf(document, '[data-testid^=lane-]').toSorted()).toEqual(['Bobno session', 'c1session']);
+  expect(textsIn(document, '[data-testid^=lane-]').toSorted()).toEqual(['Bobno session', 'c1session']);
 
   await cluster.step({ run: 200 });
   const read = screen.getByTestId('operation-Bob-2');
   await user.click(read);
   const detail = labelled('Chosen operation');
-  expect(textsOf(detail, 'h3')).toEqual(['Bob #2 read fruit → Bob.1']);
+  expect(textsIn(detail, 'h3')).toEqual(['Bob #2 read fruit → Bob.1']);
   expect([...labelled('Operations as intervals').querySelectorAll('[aria-pressed=true]')]).toEqual([read]);
   // The first operation has found the leader, so the read needs only one try.
-  expect(textsOf(detail, 'li span').slice(0, 3)).toEqual(['1', 'S2', 'got OK']);
+  expect(textsIn(detail, 'li span').slice(0, 3)).toEqual(['1', 'S2', 'got OK']);
 
   const width = () => Number(read.querySelector('rect')?.getAttribute('width'));
   const widthInTwoSeconds = width();
@@ -51,5 +52,5 @@ it('starts a client with the settings in the dialog, shows its operations, and s
   expect(width() / widthInTwoSeconds).toBeCloseTo(4, 0);
 
   await user.click(labelled('Stop Bob'));
-  expect(textsOf(document, '[data-testid^=lane-]').toSorted()).toEqual(['Bobstopped', 'c1session']);
+  expect(textsIn(document, '[data-testid^=lane-]').toSorted()).toEqual(['Bobstopped', 'c1session']);
 });

@@ -2,8 +2,9 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { downloadFrom } from './support/fileTransfers.ts';
-import { openPage, user } from './support/page.tsx';
-import { clickIn, readRows, shownDialog, textOf, topBar } from './support/toolControls.ts';
+import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 const DIALOG = 'Compare with a second cluster';
 
@@ -15,7 +16,7 @@ it('compares the run with a cluster that differs in the chosen option', async ()
   const { term } = await cluster.step({ run: 700 });
   expect(term).toBeGreaterThan(1);
   await user.keyboard('v');
-  const dialog = await shownDialog(DIALOG);
+  const dialog = await findDialog(DIALOG);
   expect(textOf(dialog)).toContain('The same so far.');
   expect(within(dialog).getByText('Compare').closest('button')?.getAttribute('aria-disabled')).toBe('true');
   await clickIn(dialog, /^CheckQuorum/, 'switch');
@@ -31,7 +32,7 @@ it('compares the run with a cluster that differs in the chosen option', async ()
   expect(within(a).queryByLabelText(new RegExp(`^S2, candidate, term ${term},`))).not.toBeNull();
   expect(within(b).queryByLabelText(/^S2, .*, term 0,/)).not.toBeNull();
   expect(textOf(screen.getByLabelText('Playhead of both clusters'))).toBe('APreVote offBPreVote on');
-  const metrics = () => readRows(screen.getByLabelText('Metrics of both clusters'));
+  const metrics = () => rowsIn(screen.getByLabelText('Metrics of both clusters'));
   expect(metrics()[0]).toEqual([`${term}`, 'Highest term', '0']);
   await user.click(screen.getByText('All metrics'));
   expect(metrics().slice(0, 5)).toEqual([
@@ -45,7 +46,7 @@ it('compares the run with a cluster that differs in the chosen option', async ()
   const { text } = await downloadFrom(() => clickIn(column, 'Download B'));
   expect(JSON.parse(text)).toHaveProperty('cluster.options', { preVote: true });
   await clickIn(column, 'Change the comparison…');
-  expect(textOf(await shownDialog(DIALOG))).toContain('Differs in PreVote.');
+  expect(textOf(await findDialog(DIALOG))).toContain('Differs in PreVote.');
   await user.click(screen.getByText('Cancel'));
   await user.click(within(b).getByLabelText(/^S1, down/));
   expect(textOf(screen.getByRole('complementary'))).toContain('BPreVote on');
@@ -57,7 +58,7 @@ it('compares the run with a cluster that differs in the chosen option', async ()
 it('gives each side of a built-in comparison its verdict, and opens one alone at the same moment', async () => {
   const { cluster, page } = await openPage();
   await user.keyboard('v');
-  await user.click(within(await shownDialog(DIALOG)).getByText('Replacing a failed node'));
+  await user.click(within(await findDialog(DIALOG)).getByText('Replacing a failed node'));
   await user.keyboard('{End}');
   const verdict = (letter: string) => screen.getByLabelText(`Verdict for ${letter}`);
   const sentences = (letter: string) => within(verdict(letter)).getAllByRole('paragraph').map(textOf);

@@ -4,11 +4,12 @@ import { expect, it, vi } from 'vitest';
 import { findTheBugLessons } from '../../scenarios/course.ts';
 import * as files from '../../ui/state/files.ts';
 import { openLesson } from '../../ui/state/lessons/lessonNavigation.ts';
-import { openPage, settleAfter, user } from './support/page.tsx';
-import { clickIn, part, textsIn, topBar } from './support/within.ts';
+import { labelled, textsIn, topBar } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage, settleAfter } from './support/page.tsx';
 
-const press = (name: string | RegExp, role?: string) => clickIn(part('Lesson'), name, role);
-const row = (list: string, name: string) => within(part(list)).getByText(name).closest('li') as HTMLElement;
+const press = (name: string | RegExp, role?: string) => clickIn(labelled('Lesson'), name, role);
+const row = (list: string, name: string) => within(labelled(list)).getByText(name).closest('li') as HTMLElement;
 const endOf = (list: string, name: string) => textsIn(row(list, name), 'button > :last-child').join();
 const isDone = (list: string, name: string) => within(row(list, name)).queryByLabelText('done') !== null;
 
@@ -26,9 +27,9 @@ it('records a challenge, an exercise of Find the bug and a lesson’s steps, and
   await press('Next');
   await press(/^B After a crash/, 'radio');
   await press('Find out');
-  expect(part('Lesson').textContent).toContain('B After a crash a node continues with what is on its disk.');
-  expect(textsIn(part('Lesson'), 'h2').join()).toMatch(/^The answer is D\. Before a node replies/);
-  expect(part('Lesson').textContent).toContain('Starting again from disk is correct.');
+  expect(labelled('Lesson').textContent).toContain('B After a crash a node continues with what is on its disk.');
+  expect(textsIn(labelled('Lesson'), 'h2').join()).toMatch(/^The answer is D\. Before a node replies/);
+  expect(labelled('Lesson').textContent).toContain('Starting again from disk is correct.');
   await press('Finish');
 
   await settleAfter(openLesson(page, 'a-write'));
@@ -37,16 +38,16 @@ it('records a challenge, an exercise of Find the bug and a lesson’s steps, and
   await clickIn(topBar(), 'Leave');
   expect(endOf('Challenges', 'Elect S4')).toBe('2 / 1');
   expect([isDone('Challenges', 'Elect S4'), isDone('Challenges', 'Lose a write')]).toEqual([true, false]);
-  expect(textsIn(part('One log'), 'button > :first-child')).toEqual(['4', '5', '6', '7']);
-  expect(part('Find the bug').textContent).toContain('1 of 32');
+  expect(textsIn(labelled('One log'), 'button > :first-child')).toEqual(['4', '5', '6', '7']);
+  expect(labelled('Find the bug').textContent).toContain('1 of 32');
   expect([isDone('Find the bug', 'Two leaders after a crash'), isDone('Find the bug', 'A vote that was never given')]).toEqual([
     true,
     false,
   ]);
   expect(endOf('Lessons', 'A write')).toBe('Continue');
   expect(within(row('Lessons', 'A write')).getByTitle('1 of 4 steps done')).toBeDefined();
-  expect(part('Lessons').textContent).toContain('0 of 20 done');
-  expect(textsIn(part('Continue'), 'button')).toEqual([expect.stringMatching(/^Lesson 4: A write\s*step 3 of 4$/)]);
+  expect(labelled('Lessons').textContent).toContain('0 of 20 done');
+  expect(textsIn(labelled('Continue'), 'button')).toEqual([expect.stringMatching(/^Lesson 4: A write\s*step 3 of 4$/)]);
 
   const download = vi.spyOn(files, 'downloadTextFile').mockReturnValue();
   await user.click(screen.getByText('Save to a file'));

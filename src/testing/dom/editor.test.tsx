@@ -19,10 +19,11 @@ import {
   readCode,
   typeInCode,
 } from './support/editor.ts';
-import { click, settle, settleAfter, user } from './support/page.tsx';
 import { ONE_TEST_PASSES, runJob, standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab } from './support/singleView.tsx';
 import { finishWork } from './support/time.ts';
+import { click, user } from './support/input.ts';
+import { settle, settleAfter } from './support/page.tsx';
 
 function openEditorAt(address = '#write') {
   standInForJobs({ judge: () => ONE_TEST_PASSES });
@@ -47,7 +48,7 @@ it('downloads, opens, resets and restores the code from the file menu', async ()
   await chooseFromFileMenu('Download');
   expect(download.mock.calls).toEqual([[opened, 'my-raft.ts', 'text/plain']]);
 
-  await chooseFromFileMenu(/^Reset/);
+  await chooseFromFileMenu('Reset');
   expect(readCode()).toBe(WHOLE_RAFT);
   await user.click(within(screen.getByText('The text is as it was at the start.').closest('li') ?? expect.unreachable()).getByText('Undo'));
   expect(readCode()).toBe(opened);
@@ -175,6 +176,6 @@ it('runs the code of a link after consent, apart from the user’s own Raft unti
   await click('Go to my Raft');
   expect([fileName(), readCode(), codeRunningOnNode(page)]).toEqual(['my-raft.js', WHOLE_RAFT, WHOLE_RAFT]);
   await settleAfter(openUrlHash(page, linkToSource(code)));
-  await chooseFromFileMenu(/^Make this my Raft/);
+  await chooseFromFileMenu('Make this my Raft');
   expect([fileName(), readCode()]).toEqual(['my-raft.js', code]);
 });

@@ -14,17 +14,13 @@ import * as files from '../../ui/state/files.ts';
 import { screenStore } from '../../ui/state/mode.ts';
 import { onlyInFullTier } from '../sweep.ts';
 import { cursorLine, editCode, fileName, findConsentDialog, openEditorPage, readCode } from './support/editor.ts';
-import { click, settleAfter, user } from './support/page.tsx';
 import { ONE_TEST_PASSES, standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab } from './support/singleView.tsx';
+import { click, openMenu, user } from './support/input.ts';
+import { settleAfter } from './support/page.tsx';
 
 const task = (): string => screen.getByLabelText('Task').textContent;
 const linkedHash = (): string => new URL(screen.getByRole<HTMLInputElement>('textbox', { name: /link/i }).value).hash;
-
-async function chooseFromMore(name: string): Promise<void> {
-  await user.click(screen.getByLabelText('More'));
-  await click(name, 'menuitem');
-}
 
 it('gives a step’s hints one at a time, then its solution, and takes that back', async () => {
   standInForJobs();
@@ -67,13 +63,13 @@ it('moves between steps and parts, and chooses which nodes run the code', async 
   expect(fileName()).toBe('part3-step1.js');
   await click('Back');
   expect(fileName()).toBe('part2-step2.js');
-  await chooseFromMore('Previous step');
+  await openMenu(document.body, 'More', 'Previous step');
   expect(fileName()).toBe('part2-step1.js');
 
   const nodesWithCode = () => page.first.store.getState().setup.cluster.code?.nodes ?? 'all';
-  await chooseFromMore('Watch your code on all five nodes');
+  await openMenu(document.body, 'More', 'Watch your code on all five nodes');
   expect(nodesWithCode()).toBe('all');
-  await chooseFromMore('Watch your code on S2');
+  await openMenu(document.body, 'More', 'Watch your code on S2');
   expect(nodesWithCode()).toEqual(['S2']);
 
   await user.click(screen.getByTitle('Parts'));
@@ -103,7 +99,7 @@ it('judges a rule as it is typed, and names the systems that made the same mista
   await editCode('voters / 2', '(voters + 1) / 2');
   expect(verdict()).toMatch(/^That’s right\.right in all 13 cases/);
   expect(task()).toMatch(/Next$/);
-  await chooseFromMore('Start again');
+  await openMenu(document.body, 'More', 'Start again');
   expect(readCode()).toBe(start);
   await click('Skip');
   expect([fileName(), screen.getByTitle('Parts').textContent]).toEqual(['stepsDown.js', '2 of 20']);

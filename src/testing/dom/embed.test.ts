@@ -4,9 +4,10 @@ import { expect, it, vi } from 'vitest';
 import type { PageController } from '../../session/contract/page.ts';
 import * as browserPage from '../../session/page/browserPage.ts';
 import { startEmbed } from '../../ui/app/embed/startEmbed.tsx';
-import { openTab } from './support/page.tsx';
 import { drawFramesUntil } from './support/time.ts';
-import { clickIn, textOf } from './support/toolControls.ts';
+import { textOf } from './support/queries.ts';
+import { clickIn } from './support/input.ts';
+import { openTab } from './support/page.tsx';
 
 /** Reports every element as visible. happy-dom's observer never reports anything. */
 class VisibleObserver {

@@ -9,10 +9,11 @@ import {
   planExperimentWithinLimit,
 } from '../../session/experiments/experimentInput.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
-import { openPage, user } from './support/page.tsx';
 import { drawFramesUntil } from './support/time.ts';
-import { chooseIn, clickIn, readRows, replaceText, shownDialog, textOf, topBar } from './support/toolControls.ts';
 import { provideWebWorkers } from './support/webWorkers.ts';
+import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
+import { clickIn, openMenu, replaceText, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 const input = createExperimentInput({
   version: 1,
@@ -61,22 +62,22 @@ it('runs the trials with the user’s values, stops and resumes them, and export
   const values = { roundTripMs: 8, preVote: true };
   const [short, long] = [trialsOf(0, values), trialsOf(1, values)];
 
-  await chooseIn(screen.getByRole('main'), 'Dots', 'Table');
+  await openMenu(screen.getByRole('main'), 'Dots', 'Table');
   const summary = (trials: typeof short) => [2, 4].map((rank) => `${Math.round(trials[rank]?.ms ?? 0)} ms`);
-  expect(readRows(screen.getByRole('table')).map(([timeout, half, , longest]) => [timeout, half, longest])).toEqual([
+  expect(rowsIn(screen.getByRole('table')).map(([timeout, half, , longest]) => [timeout, half, longest])).toEqual([
     ['100 ms', ...summary(short)],
     ['300 ms', ...summary(long)],
   ]);
-  const csv = await downloadFrom(() => chooseIn(column, 'Save or share', /^CSV/));
+  const csv = await downloadFrom(() => openMenu(column, 'Save or share', 'CSV'));
   expect(csv.name).toBe('which-timeout.csv');
   for (const { number, ms } of long) expect(csv.text).toContain(`\n300,${number},${ms},`);
-  await chooseIn(column, 'Save or share', /^Link/);
-  const link = within(await shownDialog('A link to this question')).getByRole<HTMLInputElement>('textbox').value;
+  await openMenu(column, 'Save or share', 'Link');
+  const link = within(await findDialog('A link to this question')).getByRole<HTMLInputElement>('textbox').value;
   expect(parseExperimentHash(new URL(link).hash).values).toEqual(values);
   await user.keyboard('{Escape}');
 
   await clickIn(column, 'For etcd…');
-  const dialog = await shownDialog('Settings for your system');
+  const dialog = await findDialog('Settings for your system');
   const settings = within(dialog).getByLabelText<HTMLTextAreaElement>('Settings to copy');
   // On so fast a network the advice is the paper's minimum, with ten heartbeats in a timeout.
   expect(settings.value).toBe('--heartbeat-interval=15 --election-timeout=150');

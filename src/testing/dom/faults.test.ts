@@ -1,21 +1,9 @@
 /** DOM tests of the tools below the stage: partitions, network settings, crashing the leader and the autopilot. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import {
-  activate,
-  activateIn,
-  checkedItems,
-  choose,
-  cutsOf,
-  dialog,
-  disabledItems,
-  isDialogOpen,
-  openMenu,
-  openRun,
-  textOf,
-  textsIn,
-  THREE_NODES,
-} from './cluster.testkit.ts';
+import { checkedItems, dialog, disabledItems, isDialogOpen, textOf, textsIn } from './support/queries.ts';
+import { choose, clickIn, openMenu, user } from './support/input.ts';
+import { cutsOf, openRun, THREE_NODES } from './support/runs.ts';
 import { settle } from './support/page.tsx';
 
 const tools = (): HTMLElement => screen.getByLabelText('Stage tools');
@@ -47,12 +35,12 @@ it('partitions the network by a shape or by chosen groups, and heals it', async 
     'Leader in the majority': ['S2 S3 S4', 'S1 S5'],
     'Leader in the minority': ['S2 S3', 'S1 S4 S5'],
   })) {
-    await activate(within(dialog()).getByText(preset));
+    await user.click(within(dialog()).getByText(preset));
     expect(groups().filter((text) => text.startsWith('S'))).toEqual(sides);
   }
-  await activateIn(within(dialog()).getByLabelText('Group of S4'), 'C', 'radio');
+  await clickIn(within(dialog()).getByLabelText('Group of S4'), 'C', 'radio');
   expect(textsIn(within(dialog()).getByLabelText('Group of S4'), '[aria-checked=true]')).toEqual(['C']);
-  await activateIn(dialog(), 'Apply');
+  await clickIn(dialog(), 'Apply');
   expect(commands()).toEqual([{ type: 'partition', groups: [['S2', 'S3'], ['S1', 'S5'], ['S4']] }]);
   expect(isDialogOpen()).toBe(false);
 
@@ -66,7 +54,7 @@ it('changes the network and the disks, switches the tools and the autopilot, and
     { cluster: { nodes: THREE_NODES }, network, disk: { fsyncMs: [3, 7] }, steps: [{ campaign: 'S3' }, { until: { leader: 'S3' } }] },
     { everything: true },
   );
-  await activateIn(tools(), 'Network: latency 11–27 ms, loss 5 %');
+  await clickIn(tools(), 'Network: latency 11–27 ms, loss 5 %');
   expect(textsIn(dialog(), 'output')).toEqual(['11–27 ms', '5 %', '8 %', '3–7 ms']);
   for (const name of ['Latency, highest', 'Disk write, lowest']) {
     const handle = within(dialog()).getByLabelText(name);
@@ -74,23 +62,23 @@ it('changes the network and the disks, switches the tools and the autopilot, and
     fireEvent.keyDown(handle, { key: 'ArrowRight' });
     await settle();
   }
-  await activateIn(dialog(), 'Reordering', 'switch');
+  await clickIn(dialog(), 'Reordering', 'switch');
   expect(commands()).toEqual([
     { type: 'network', link: null, settings: { latencyMs: [11, 28] } },
     { type: 'disk', settings: { fsyncMs: [4, 7] } },
     { type: 'network', link: null, settings: { reorder: false } },
   ]);
   expect(textsIn(dialog(), 'output')).toEqual(['11–28 ms', '5 %', '8 %', '4–7 ms']);
-  await activate(within(tools()).getByText('11–28 ms, loss 5 %'));
+  await user.click(within(tools()).getByText('11–28 ms, loss 5 %'));
 
   const cutLinks = within(tools()).getByText('Cut links');
-  await activate(cutLinks);
+  await user.click(cutLinks);
   expect(cutLinks.getAttribute('aria-pressed')).toBe('true');
-  await activateIn(screen.getByText(/^Drag a line across the links/), 'Cancel');
+  await clickIn(screen.getByText(/^Drag a line across the links/), 'Cancel');
   expect(cutLinks.getAttribute('aria-pressed')).toBe('false');
 
   expect(textsIn(document.body, 'div[title] > [data-headline]')).toEqual(['S3 leads term 1.']);
-  await activateIn(tools(), 'Crash S3');
+  await clickIn(tools(), 'Crash S3');
   expect(commands()).toEqual([{ type: 'crash', node: 'S3' }]);
   expect(within(tools()).getByLabelText('Crash leader').getAttribute('aria-disabled')).toBe('true');
 
@@ -98,6 +86,6 @@ it('changes the network and the disks, switches the tools and the autopilot, and
   expect(checkedItems()).toEqual(['Autopilot: off']);
   await choose('Autopilot: lively');
   expect(textOf(screen.getByLabelText('Autopilot'))).toMatch(/^The autopilot is on \(lively\)/);
-  await activateIn(screen.getByLabelText('Autopilot'), 'Stop it');
+  await clickIn(screen.getByLabelText('Autopilot'), 'Stop it');
   expect(page.store.getState().autopilot).toBeNull();
 });

@@ -1,26 +1,27 @@
 /** DOM tests of the *Figure 2* tab. */
 import { within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { labelled, openSampleRun, textsOf } from './sampleRun.testkit.ts';
-import { user } from './support/page.tsx';
+import { labelled, textsIn } from './support/queries.ts';
+import { user } from './support/input.ts';
+import { openSampleRun } from './support/sampleRun.ts';
 
 it('steps through the firings of a rule, and compares the run with one that breaks the rule', async () => {
   const { page, state, eventOf } = await openSampleRun({ panel: 'figure2' });
   const panel = labelled('Figure 2, at work');
   const rule = 'Count copies only of entries from your own term.';
-  const chosenRow = () => textsOf(panel, '[aria-pressed=true] > span');
+  const chosenRow = () => textsIn(panel, '[aria-pressed=true] > span');
 
   // S2 has committed twice, at 60 and 135 ms.
   await user.click(within(panel).getByText(rule));
   expect(chosenRow()).toEqual([rule, '0.135', '2', 'fired 2 times']);
-  expect(textsOf(panel, 'footer')[0]).toContain(`0.135 s, event ${eventOf('S2', 135)}`);
+  expect(textsIn(panel, 'footer')[0]).toContain(`0.135 s, event ${eventOf('S2', 135)}`);
   expect(labelled('The next time').getAttribute('aria-disabled')).toBe('true');
   await user.click(labelled('The time before'));
   expect(state().frame.eventCount).toBe(eventOf('S2', 135));
   await user.click(labelled('The time before'));
   expect(state().frame.eventCount).toBe(eventOf('S2', 60));
   expect(chosenRow()).toEqual([rule, 'now', '1', 'fired once']);
-  expect(textsOf(panel, '[data-lit] > :first-child')).toEqual([rule]);
+  expect(textsIn(panel, '[data-lit] > :first-child')).toEqual([rule]);
   await user.click(labelled('The next time'));
   expect(state().frame.eventCount).toBe(eventOf('S2', 135));
 

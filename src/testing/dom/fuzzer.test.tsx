@@ -14,10 +14,12 @@ import { openEditor } from '../../ui/state/editor/openEditor.ts';
 import * as files from '../../ui/state/files.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { editCode, readCode } from './support/editor.ts';
-import { click, settle, settleAfter, user } from './support/page.tsx';
 import { type FuzzJob, ONE_TEST_PASSES, runJob, standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab } from './support/singleView.tsx';
 import { drawFramesUntil } from './support/time.ts';
+import { textsIn } from './support/queries.ts';
+import { click, user } from './support/input.ts';
+import { settle, settleAfter } from './support/page.tsx';
 
 const clean: FuzzProgress = {
   phase: 'done',
@@ -31,8 +33,6 @@ const clean: FuzzProgress = {
 
 const latest = (jobs: readonly FuzzJob[]): FuzzJob => jobs.at(-1) ?? expect.unreachable();
 const clusterState = (page: PageController) => page.first.store.getState();
-const textsOf = (selector: string): string[] =>
-  [...screen.getByTestId('hunt').querySelectorAll(selector)].map(({ textContent }) => textContent);
 
 async function openPanel(): Promise<PageController> {
   const { page, show } = await openViewTab();
@@ -61,18 +61,18 @@ it('fuzzes the chosen target with the chosen faults, and shows the progress', as
   ] as const;
   latest(jobs).report({ ...clean, phase: 'searching', arms });
   await settle();
-  expect(textsOf('h2')).toEqual(['Testing… 25 %']);
-  expect(textsOf('dl > div').slice(1, 3)).toEqual(['runs1,200', 'events1,000,000']);
-  expect(textsOf('tbody td')).toEqual(['25 %', '1,100', '7', '75 %', '100', '0']);
-  expect(textsOf('tbody th')).toEqual([expect.stringMatching(/^Swarm short/), 'Slow nodes stalls and slow disks']);
+  expect(textsIn(document, 'h2')).toEqual(['Testing… 25 %']);
+  expect(textsIn(document, 'dl > div').slice(1, 3)).toEqual(['runs1,200', 'events1,000,000']);
+  expect(textsIn(document, 'tbody td')).toEqual(['25 %', '1,100', '7', '75 %', '100', '0']);
+  expect(textsIn(document, 'tbody th')).toEqual([expect.stringMatching(/^Swarm short/), 'Slow nodes stalls and slow disks']);
   await click('Cancel');
-  expect(textsOf('h2')).toEqual([expect.stringMatching(/^Cancelled.*1,200/)]);
+  expect(textsIn(document, 'h2')).toEqual([expect.stringMatching(/^Cancelled.*1,200/)]);
 
   await click('Test again');
   expect(latest(jobs).input).toMatchObject({ target: { bugs: ['votes-blindly'], faults }, seed: 2 });
-  expect(textsOf('code')).toEqual([`npx raft-playground hunt votes-blindly --faults ${faults.join()} --seed 2`]);
+  expect(textsIn(document, 'code')).toEqual([`npx raft-playground hunt votes-blindly --faults ${faults.join()} --seed 2`]);
   await finish(latest(jobs), clean);
-  expect(textsOf('p')).toContain('This isn’t a proof. Another fuzz test tries other runs.');
+  expect(textsIn(document, 'p')).toContain('This isn’t a proof. Another fuzz test tries other runs.');
 
   const { seed: _seed, ...setup } = clusterState(page).setup;
   for (const [kind, target] of [
@@ -85,7 +85,7 @@ it('fuzzes the chosen target with the chosen faults, and shows the progress', as
     expect(latest(jobs).input.target).toEqual(target);
     latest(jobs).end({ is: 'failed', error: 'No memory.' });
     await settle();
-    expect(textsOf('header p, h2').slice(0, 2)).toEqual([kind, 'The fuzz test couldn’t continue: No memory.']);
+    expect(textsIn(document, 'header p, h2').slice(0, 2)).toEqual([kind, 'The fuzz test couldn’t continue: No memory.']);
   }
 });
 
@@ -101,7 +101,7 @@ it('shows, plays, compares and exports a counterexample, and returns to the user
 
   await user.click(screen.getByLabelText('How it happens').querySelector('button') ?? expect.unreachable());
   expect(shown()).toEqual([['clears-its-vote'], moments[0]?.event.id]);
-  expect(textsOf('[aria-current=true]')).toEqual([expect.stringMatching(/^1S/)]);
+  expect(textsIn(document, '[aria-current=true]')).toEqual([expect.stringMatching(/^1S/)]);
   await click('Without the mistake');
   expect([clusterState(page).title, clusterState(page).setup.cluster.bugs]).toEqual(['The same steps by the correct rules', []]);
   await click('With the mistake');

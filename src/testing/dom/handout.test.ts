@@ -1,9 +1,9 @@
 /** DOM tests of the sheet that the page prints. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import figure8 from '../../scenarios/library/figure-8-overwritten.json' with { type: 'json' };
+import { rowsIn, textsIn } from './support/queries.ts';
 import { openPage, settle } from './support/page.tsx';
-import { rowsIn, textsIn } from './support/within.ts';
+import figure8 from '../../scenarios/library/figure-8-overwritten.json' with { type: 'json' };
 
 it('prints each chapter of Figure 8 with the logs at its end', async () => {
   await openPage({ address: '#scenario=figure-8-overwritten' });

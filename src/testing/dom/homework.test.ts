@@ -3,24 +3,21 @@ import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import * as files from '../../ui/state/files.ts';
-import { openPage, user } from './support/page.tsx';
-import { clickIn, part, rowsIn, textsIn, topBar } from './support/within.ts';
+import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
+import { clickIn, replaceText, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
-const form = () => part('Task');
-const sheet = () => part('Homework');
+const form = () => labelled('Task');
+const sheet = () => labelled('Homework');
 const linkIn = (scope: HTMLElement) => within(scope).getByLabelText<HTMLInputElement>('Link').value;
-
-async function fill(scope: HTMLElement, label: string, text: string): Promise<void> {
-  within(scope).getByLabelText(label).focus();
-  await user.paste(text);
-}
+const fill = (scope: HTMLElement, label: string, text: string) => replaceText(within(scope).getByLabelText(label), text);
 
 it('carries a task from the form to two students, and their answers to the table of grades', async () => {
   const { cluster } = await openPage();
   await cluster.open({ nodes: 3 });
   await cluster.step({ run: 100 });
   await clickIn(topBar(), 'Explore');
-  await clickIn(part('Teach'), /^Set homework/);
+  await clickIn(labelled('Teach'), /^Set homework/);
   expect(form().textContent).toContain('0.100 s');
   expect(textsIn(form(), '[role=status]')).toEqual(['Give the task a title first.']);
   await fill(form(), 'Title', 'Two down');

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { dropFiles } from './support/fileTransfers.ts';
-import { openPage, user } from './support/page.tsx';
 import { drawFramesUntil } from './support/time.ts';
-import { chooseIn, clickIn, replaceText, shownDialog, textOf, topBar } from './support/toolControls.ts';
 import { provideWebWorkers } from './support/webWorkers.ts';
+import { findDialog, textOf, topBar } from './support/queries.ts';
+import { clickIn, openMenu, replaceText, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 /** In these logs n1 leads term 2 and is killed, n3 leads term 3 and hands over to n1, and then all nodes stop. */
 function etcdLogs(...names: string[]): Record<string, string> {
@@ -57,7 +58,7 @@ it('explains each change of leader in etcd logs, and leads from a statement to i
   expect(nodes()).toContain('n1, leader, term 4');
   await user.keyboard('{ArrowUp}');
   expect(headline()).toBe('n1’s process ended.');
-  await chooseIn(screen.getByLabelText('Side panel'), 'Only the evidence', 'Whole files');
+  await openMenu(screen.getByLabelText('Side panel'), 'Only the evidence', 'Whole files');
   expect(screen.queryByLabelText('Lines of the file')).not.toBeNull();
 
   await user.click(screen.getByText('Verdicts'));
@@ -78,10 +79,10 @@ it('reads an unknown format with an expression, shows its violation, and moves t
     '17:44:21.900 n1 becomes follower, epoch 7',
   ];
   await dropFiles({ 'own.log': lines.join('\n') });
-  const unread = await shownDialog('Nothing here can be read');
+  const unread = await findDialog('Nothing here can be read');
   expect(unread.querySelector('pre')?.textContent).toBe(lines.slice(0, 3).join('\n'));
   await clickIn(unread, 'Read with an expression…');
-  const dialog = await shownDialog('Read own.log with an expression');
+  const dialog = await findDialog('Read own.log with an expression');
   const status = () => textOf(within(dialog).getByRole('status'));
   const expression = within(dialog).getByLabelText('Regular expression');
   await replaceText(expression, '(?<role');
@@ -118,7 +119,7 @@ it('reads an unknown format with an expression, shows its violation, and moves t
   expect(selectedLine()).toBe(2);
   await user.keyboard('{Enter}');
   expect(selectedLine()).toBe(5);
-  await chooseIn(text, 'own.log', /^Raft only 5 of 7/);
+  await openMenu(text, 'own.log', 'Raft only 5 of 7');
   expect(lineNumbers()).toEqual([2, 3, 5, 6, 7]);
   await user.click(within(text).getByText(/epoch 7/));
   expect([selectedLine(), nodes()]).toEqual([7, ['n1, follower, term 7', 'n2, leader, term 4']]);

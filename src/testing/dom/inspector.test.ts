@@ -1,14 +1,16 @@
 /** DOM tests of the inspector of messages, links, entries and events, and of a node's rarer buttons and tables. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { activate, activateIn, cutsOf, message, node, openMenu, openRun, readTable, rightClick, textsIn } from './cluster.testkit.ts';
-import { settle, user } from './support/page.tsx';
+import { message, node, readTable, textsIn } from './support/queries.ts';
+import { clickIn, openMenu, rightClick, user } from './support/input.ts';
+import { cutsOf, openRun } from './support/runs.ts';
+import { settle } from './support/page.tsx';
 
 const inspector = (): HTMLElement => screen.getByTestId('inspector');
 /** Returns the line above the title, the title, and the line below it if there is one. */
 const header = (): string[] => textsIn(inspector(), 'header > :not(:has(button))');
 const table = (name: string) => readTable(inspector(), name);
-const press = (text: string) => activate(within(inspector()).getByText(text));
+const press = (text: string) => user.click(within(inspector()).getByText(text));
 
 /**
  * Opens a run at 10 ms. At 0 ms, S1 won term 5 with the vote of S2, and sent its entry 4, which arrives at 30 ms. S3 has heard of none
@@ -29,7 +31,7 @@ function openAfterElection(everything = false) {
 it('shows a message with its sender and receiver, and acts on it', async () => {
   const { cluster, commands } = await openAfterElection();
   const append = message('AppendEntries S1 to S3');
-  await activate(append);
+  await user.click(append);
   expect(header()).toEqual(['Message S1 → S3, arrives in 20 ms', 'AppendEntries: 1 entry']);
   expect(table('Persistent')).toEqual({
     Persistent: ['S1 leader', 'S3 follower'],
@@ -79,13 +81,13 @@ it('shows each direction of a link, and cuts and heals it', async () => {
 
 it('explains an entry and an event, and goes to their causes', async () => {
   const { cluster, page } = await openAfterElection(true);
-  await activate(screen.getByTestId('cell-S1-3'));
+  await user.click(screen.getByTestId('cell-S1-3'));
   expect(header()).toEqual(['Entry 3 of S1, on disk, not committed', 'y = lime from term 4']);
   expect(table('Index 3')).toEqual({ 'Index 3': ['there', 'term'], S1: ['on disk', '4'], S2: ['on disk', '4'], S3: ['another', '3'] });
   expect(textsIn(inspector(), 'h3, pre')).toEqual(['Why isn’t y = lime committed yet?', 'y = lime']);
   expect(textsIn(inspector(), 'li').at(-1)).toMatch(/^log\[3\]\.term, currentTerm\s*4 ≠ 5$/);
 
-  await activateIn(screen.getByLabelText('Now'), /^Back: /);
+  await clickIn(screen.getByLabelText('Now'), /^Back: /);
   // The last event is the write that followed the election.
   const event = (await cluster.now()).event - 1;
   page.first.seekEvent(event);
@@ -95,21 +97,21 @@ it('explains an entry and an event, and goes to their causes', async () => {
   expect(textsIn(within(inspector()).getByLabelText('What followed'), 'li')).toContain('S1 appends a no-op at index 4 in term 5.');
   const sent = within(inspector()).getByLabelText('Messages sent');
   expect(textsIn(sent, 'button > span')).toEqual(['AppendEntries: 1 entry', '→ S2', 'AppendEntries: 1 entry', '→ S3']);
-  await activate(within(sent).getByText('→ S3'));
+  await user.click(within(sent).getByText('→ S3'));
   expect(header()[0]).toBe('Message S1 → S3, arrives in 30 ms');
 
   await user.keyboard('{Escape}w');
-  await activateIn(inspector(), /S2 votes for S1 in term 5$/);
+  await clickIn(inspector(), /S2 votes for S1 in term 5$/);
   expect(header()[0]).toBe('Looking back at the causes');
   expect((await cluster.now()).nodes).toMatchObject({ S1: { role: 'candidate' }, S2: { votedFor: 'S1' } });
 });
 
 it('shows a node’s timer, votes, sessions and snapshot, and has its rarer actions under More', async () => {
   const { commands } = await openAfterElection();
-  await activate(node('S1'));
+  await user.click(node('S1'));
   expect(header()).toEqual(['Node', 'S1, leader of term 5', 'next heartbeat in 40 ms']);
   expect(table('Sessions')).toMatchObject({ Ann: ['#7', 'ok', '2'] });
-  await activateIn(inspector(), /^Why does S1 lead/);
+  await clickIn(inspector(), /^Why does S1 lead/);
   expect(textsIn(inspector(), 'h3')[0]).toBe('Why does S1 lead?');
   expect(within(inspector()).queryByText('Trigger heartbeat')).toBeNull();
   await press('More');
@@ -123,7 +125,7 @@ it('shows a node’s timer, votes, sessions and snapshot, and has its rarer acti
     { type: 'transfer', from: 'S1', to: 'S3' },
   ]);
 
-  await activate(node('S3'));
+  await user.click(node('S3'));
   const incoming = within(inspector()).getByLabelText('On the way to S3: 2');
   expect(textsIn(incoming, 'button > span')).toEqual([
     'AppendEntries: 1 entry',

@@ -1,8 +1,9 @@
 /** DOM tests of what the page shows when a property is violated: the list of properties, and the bar that explains the violation. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { labelled, textsOf } from './sampleRun.testkit.ts';
-import { openPage, user } from './support/page.tsx';
+import { labelled, textsIn } from './support/queries.ts';
+import { user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 it('lists a violated property, goes to the violation, and runs again without the bug', async () => {
   const { page, cluster } = await openPage({ everything: true });
@@ -15,21 +16,21 @@ it('lists a violated property, goes to the violation, and runs again without the
   });
   const election = state().events.find(({ node, time }) => node === 'S3' && time === 35)?.id;
   const explanation = 'S3 became leader of term 1 without a majority: only S3 and S4 voted for it.';
-  expect(textsOf(labelled('Facts'), 'dd')).toEqual(['S3', '1', '0']);
+  expect(textsIn(labelled('Facts'), 'dd')).toEqual(['S3', '1', '0']);
 
   const pill = screen.getByTestId('invariants-pill');
   expect(pill.textContent).toBe('Election Safety violated');
   await user.click(pill);
   const list = labelled('List of properties');
-  expect(textsOf(list, 'section:nth-of-type(1) p:first-child > strong')).toEqual(['Election Safety']);
-  expect(textsOf(list, 'section:nth-of-type(2) strong')).toEqual([
+  expect(textsIn(list, 'section:nth-of-type(1) p:first-child > strong')).toEqual(['Election Safety']);
+  expect(textsIn(list, 'section:nth-of-type(2) strong')).toEqual([
     'Leader Append-Only',
     'Log Matching',
     'Leader Completeness',
     'State Machine Safety',
   ]);
-  expect(textsOf(list, 'li > :last-child').slice(0, 2)).toEqual(['violated', 'holds']);
-  expect(textsOf(list, '[data-violated] p')).toContain(explanation);
+  expect(textsIn(list, 'li > :last-child').slice(0, 2)).toEqual(['violated', 'holds']);
+  expect(textsIn(list, '[data-violated] p')).toContain(explanation);
 
   await user.click(within(list).getByText('Go to 0.035 s'));
   expect(state().frame.eventCount).toBe(election);

@@ -1,10 +1,11 @@
 /** DOM tests of the raftos lab's checklist and its table of the search for nextIndex. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { openPage, user } from './support/page.tsx';
-import { clickIn, part, rowsIn, textsIn } from './support/within.ts';
+import { labelled, rowsIn, textsIn } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
-const lab = () => part('Lab');
+const lab = () => labelled('Lab');
 const current = () => textsIn(lab(), '[aria-current=step] :is(b, small)');
 
 it('ticks off the lab’s steps, shows the leader’s search, and starts again', async () => {

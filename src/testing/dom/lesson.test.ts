@@ -1,11 +1,12 @@
 /** DOM tests of lessons: each kind of prediction, the explanation that follows, tasks, and the summary. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { labelled, textsIn, topBar } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 import figure7 from '../../scenarios/lessons/10-figure-7.json' with { type: 'json' };
-import { openPage, user } from './support/page.tsx';
-import { clickIn, part, textsIn, topBar } from './support/within.ts';
 
-const lesson = () => part('Lesson');
+const lesson = () => labelled('Lesson');
 const press = (name: string | RegExp, role?: string) => clickIn(lesson(), name, role);
 const heading = () => textsIn(lesson(), 'h2').join();
 const isBlocked = (name: string) => within(lesson()).getByText(name).closest('button')?.getAttribute('aria-disabled') === 'true';
@@ -17,7 +18,7 @@ it('takes a node in the picture as a prediction, and explains why it is right', 
   expect(heading()).toBe('Who will lead term 2?');
   expect(textsIn(lesson(), 'label')).toEqual(['1 S1', '2 S2', '3 S3', '4 no node']);
   expect(isBlocked('Find out')).toBe(true);
-  await clickIn(part('Cluster'), /^S3, candidate/);
+  await clickIn(labelled('Cluster'), /^S3, candidate/);
   expect(textsIn(lesson(), 'label:has(:checked)')).toEqual(['3 S3']);
   await press('Find out');
   expect(heading()).toBe('Watch what happens.');

@@ -1,8 +1,9 @@
 /** DOM tests of the library: its cards, search and filters, and the runs that are saved in the browser. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { openPage, user } from './support/page.tsx';
-import { clickIn, part, textsIn } from './support/within.ts';
+import { labelled, textsIn } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 const cards = () => [...document.querySelectorAll<HTMLElement>('[data-card]')].map(({ dataset }) => dataset['card']);
 const card = (key: string) => document.querySelector(`[data-card="${key}"]`)?.textContent;
@@ -28,7 +29,7 @@ it('searches and filters the runs, and renames, pins and reopens a saved one', a
   await filter('Level', 'with the paper');
   expect(new Set(textsIn(document.body, '[data-card] [title] > .spoken'))).toEqual(new Set(['with the paper']));
 
-  const recent = part('Recent');
+  const recent = labelled('Recent');
   expect(textsIn(recent, 'li')).toEqual([expect.stringMatching(/^Forgets its vote.*3 nodes, \d+ events, at the end/)]);
   await clickIn(recent, /^Rename/);
   await user.paste(' S3 forgets ');

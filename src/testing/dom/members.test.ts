@@ -1,10 +1,12 @@
 /** DOM tests of the Members dialog. */
 import { within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { activateIn, dialog, isDialogOpen, textOf, textsIn, watchCommands } from './cluster.testkit.ts';
-import { openPage, user } from './support/page.tsx';
+import { dialog, isDialogOpen, textOf, textsIn } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { watchCommands } from './support/runs.ts';
+import { openPage } from './support/page.tsx';
 
-const place = (id: string, role: string) => activateIn(within(dialog()).getByLabelText(`Place of ${id}`), role, 'radio');
+const place = (id: string, role: string) => clickIn(within(dialog()).getByLabelText(`Place of ${id}`), role, 'radio');
 const statuses = () => textsIn(dialog(), 'span:has(> strong)');
 
 it('previews and proposes a change of several members, and shows why a second one is refused', async () => {
@@ -27,17 +29,17 @@ it('previews and proposes a change of several members, and shows why a second on
     ['3 of 5', 'S1 S2 S3 S4 S5', 'old half', '2 of 3', 'S1 S3 S4', 'new half'],
     ['2 of 3', 'S1 S3 S4'],
   ]);
-  await activateIn(dialog(), 'Propose');
+  await clickIn(dialog(), 'Propose');
   expect(commands()).toEqual([{ type: 'change', via: 'S2', voters: ['S1', 'S3', 'S4'], learners: ['S2'] }]);
   expect(isDialogOpen()).toBe(false);
 
   await user.keyboard('m');
   expect(textOf(dialog())).toContain('That comes from entry 2, which isn’t committed yet.');
   await place('S4', 'Learner');
-  await activateIn(dialog(), 'Propose');
+  await clickIn(dialog(), 'Propose');
   expect(textsIn(dialog(), '[role=alert]')).toEqual([expect.stringMatching(/^S2 refuses .*: S2 has another change under way/)]);
   await place('S4', 'Voter');
   expect(textsIn(dialog(), '[role=alert]')).toEqual([]);
-  await activateIn(dialog(), 'Add node');
+  await clickIn(dialog(), 'Add node');
   expect(statuses().at(-1)).toBe('S6 outside');
 });

@@ -2,8 +2,8 @@
 import { screen } from '@testing-library/dom';
 import { expect, test, vi } from 'vitest';
 import { MenuImpl } from '../../ui/components/OverlayParts.tsx';
-import { click } from './support/page.tsx';
 import { openViewTab } from './support/singleView.tsx';
+import { click } from './support/input.ts';
 
 test('a closed menu doesn’t compute its entries', async () => {
   const { show } = await openViewTab();

@@ -1,15 +1,11 @@
 /** DOM tests of the inspector of a selected node. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { click, openPage } from './support/page.tsx';
+import { readTable } from './support/queries.ts';
+import { click } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
-/** Returns the values of each row of the table, by the row's heading. */
-function readTable(name: string): Record<string, string[]> {
-  const rows = [...screen.getByRole('table', { name }).querySelectorAll('tbody tr')];
-  return Object.fromEntries(
-    rows.map(({ children }) => [...children].map(({ textContent }) => textContent)).map(([label = '', ...values]) => [label, values]),
-  );
-}
+const table = (name: string) => readTable(screen.getByTestId('inspector'), name);
 
 it('shows the state of a leader, and of a follower that is behind', async () => {
   const { cluster } = await openPage();
@@ -22,13 +18,13 @@ it('shows the state of a leader, and of a follower that is behind', async () => 
 
   await click(/^S2, leader/);
   expect(screen.getByRole('heading', { name: 'S2, leader of term 1' })).toBeDefined();
-  expect(readTable('Persistent')).toEqual({ currentTerm: ['1', ''], votedFor: ['S2', ''], 'log[]': ['1–3', 'none'] });
-  expect(readTable('Volatile')).toEqual({ commitIndex: ['3', ''], lastApplied: ['3', ''] });
-  expect(readTable('Leader')).toMatchObject({ 'nextIndex[]': ['4', '4', '4', '4'], 'matchIndex[]': ['3', '3', '3', '1'] });
-  expect(readTable('Configuration')).toEqual({ voters: ['S1 S2 S3 S4 S5 · 3 of 5'], 'S2 in it': ['voter'] });
+  expect(table('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''], 'log[]': ['1–3', 'none'] });
+  expect(table('Volatile')).toMatchObject({ commitIndex: ['3', ''], lastApplied: ['3', ''] });
+  expect(table('Leader')).toMatchObject({ 'nextIndex[]': ['4', '4', '4', '4'], 'matchIndex[]': ['3', '3', '3', '1'] });
+  expect(table('Configuration')).toMatchObject({ voters: ['S1 S2 S3 S4 S5 · 3 of 5'], 'S2 in it': ['voter'] });
 
   await click(/^S1, follower/);
-  expect(readTable('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''] });
+  expect(table('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''] });
   expect(screen.queryByRole('table', { name: 'Leader' })).toBeNull();
 });
 

@@ -5,8 +5,9 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import firstElection from '../../scenarios/lessons/02-first-election.json' with { type: 'json' };
 import { startSpeakerNotes } from '../../ui/features/notes/NotesPage.tsx';
 import { openLesson } from '../../ui/state/lessons/lessonNavigation.ts';
-import { openPage, settle, settleAfter, user } from './support/page.tsx';
-import { clickIn, part, rowsIn, textsIn, topBar } from './support/within.ts';
+import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
+import { clickIn, user } from './support/input.ts';
+import { openPage, settle, settleAfter } from './support/page.tsx';
 
 /** Replaces `BroadcastChannel` with one that delivers in a microtask, so that messages arrive before the page has settled. */
 function connectWindows(): void {
@@ -40,7 +41,7 @@ async function openNotes(): Promise<HTMLElement> {
   return element;
 }
 
-const slide = () => part('Slide');
+const slide = () => labelled('Slide');
 const hands = () => textsIn(slide(), 'li button > :last-child:not(svg)');
 
 it('counts two votes in a lecture, which the speaker notes follow and control', async () => {
@@ -108,5 +109,5 @@ it('plays a task’s solution, and goes on from the summary to the plan’s next
   await user.keyboard('{PageDown}');
   expect(topBar().textContent).toContain('A write');
   await clickIn(topBar(), 'Leave');
-  expect(part('Lesson').textContent).toContain('A write. Step 1 of 4');
+  expect(labelled('Lesson').textContent).toContain('A write. Step 1 of 4');
 });

@@ -3,9 +3,10 @@ import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../../session/driving/drivingContract.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
-import { openPage, user } from './support/page.tsx';
 import { drawFramesUntil } from './support/time.ts';
-import { chooseIn, clickIn, replaceText, textOf, topBar } from './support/toolControls.ts';
+import { textOf, topBar } from './support/queries.ts';
+import { clickIn, openMenu, replaceText, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 const ELECTION = 'Wait until a leader exists that can commit';
 
@@ -42,7 +43,7 @@ it('records a write, repairs its assertion, edits the steps and exports them', a
 
   await user.click(within(panel).getByLabelText('Step 3'));
   await user.keyboard('{Delete}');
-  await chooseIn(panel, 'Change step 3', 'Edit as JSON');
+  await openMenu(panel, 'Change step 3', 'Edit as JSON');
   await replaceText(within(panel).getByLabelText('Edit as JSON'), '{"run": 120}');
   await press('Save');
   await press('apple');
@@ -51,10 +52,10 @@ it('records a write, repairs its assertion, edits the steps and exports them', a
   await press('unnamed');
   await user.paste('My write');
   await user.tab();
-  await chooseIn(panel, 'the leader', 'S1');
+  await openMenu(panel, 'the leader', 'S1');
   expect(steps()).toEqual([ELECTION, 'Write x = plum to S1 was the leader', 'Run for 120 ms']);
 
-  await chooseIn(panel, 'Change step 2', 'Add a chapter text');
+  await openMenu(panel, 'Change step 2', 'Add a chapter text');
   await user.paste('Writing');
   await replaceText(within(panel).getByLabelText(/^What the reader sees/), 'Watch S1.');
   await press('Save');

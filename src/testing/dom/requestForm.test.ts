@@ -1,8 +1,10 @@
 /** DOM tests of the form that sends a client request by hand, and of the list of these requests. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { chooseFromMenu, labelled, openSampleRun, textsOf } from './sampleRun.testkit.ts';
-import { settle, user } from './support/page.tsx';
+import { labelled, menuItems, textsIn } from './support/queries.ts';
+import { choose, user } from './support/input.ts';
+import { openSampleRun } from './support/sampleRun.ts';
+import { settle } from './support/page.tsx';
 
 async function openForm(): Promise<void> {
   await user.keyboard('s');
@@ -59,16 +61,18 @@ it('resends a request after a redirect, and applies a retry only once in a sessi
   await user.click(labelled('Show the recent requests'));
   const list = labelled('Recent requests, newest first');
   await user.click(within(labelled('Requests')).getByRole('switch'));
-  expect(await chooseFromMenu(labelled('Retry', list), 'Retry at S1')).toEqual(['Retry at S1', 'Retry at S2, the leader', 'Retry at S3']);
+  await user.click(labelled('Retry', list));
+  expect(menuItems()).toEqual(['Retry at S1', 'Retry at S2, the leader', 'Retry at S3']);
+  await choose('Retry at S1');
   expect(sent().map(({ to }) => to)).toEqual(['S1', 'S2', 'S1', 'S2']);
 
   await cluster.answer();
-  expect(textsOf(list, 'li:first-child > span')).toEqual([
+  expect(textsIn(list, 'li:first-child > span')).toEqual([
     'append fig to list (Ann #1)',
     'to S2 at 0.178 s',
     'appended, 1 in the list at index 7, reply taken from its session, not applied again',
     '20 ms',
   ]);
-  expect(textsOf(list, 'li:last-child > span')).toEqual(['y = pear', 'to S2 at 0.115 s', 'got OK at index 4', '20 ms']);
+  expect(textsIn(list, 'li:last-child > span')).toEqual(['y = pear', 'to S2 at 0.115 s', 'got OK at index 4', '20 ms']);
   expect(labelled('Show the recent requests').textContent).toMatch(/at index 7, not applied again$/);
 });

@@ -3,8 +3,10 @@ import { fireEvent, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
-import { activate, dialog, isDialogOpen, node, openRun, rightClick, textOf, textsIn, THREE_NODES } from './cluster.testkit.ts';
-import { chooseFromFind, openPage, user } from './support/page.tsx';
+import { dialog, isDialogOpen, node, textOf, textsIn } from './support/queries.ts';
+import { chooseFromFind, rightClick, user } from './support/input.ts';
+import { openRun, THREE_NODES } from './support/runs.ts';
+import { openPage } from './support/page.tsx';
 
 /** Returns the controls of the open dialog by their labels. Queries by label take too long in a form of this size. */
 function controls(): Map<string, HTMLInputElement> {
@@ -22,7 +24,7 @@ function readForm(): Record<string, string | null> {
   return Object.fromEntries([...controls()].map(([label, control]) => [label, control.getAttribute('aria-checked') ?? control.value]));
 }
 
-const press = (text: string | RegExp) => activate(within(dialog()).getByText(text, { selector: 'button, label' }));
+const press = (text: string | RegExp) => user.click(within(dialog()).getByText(text, { selector: 'button, label' }));
 
 const TYPED = {
   Seed: '4711',

@@ -2,8 +2,9 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
-import { click, openPage, user } from './support/page.tsx';
-import { clickIn, shownDialog, textOf, topBar } from './support/toolControls.ts';
+import { findDialog, textOf, topBar } from './support/queries.ts';
+import { click, clickIn, user } from './support/input.ts';
+import { openPage } from './support/page.tsx';
 
 const savedTheme = createLocalStorageItem('theme');
 const savedLayout = (): unknown => JSON.parse(createLocalStorageItem('room').read() ?? '');
@@ -29,7 +30,7 @@ it('restores the saved theme, and applies and saves another theme and text size'
   expect(style.getPropertyValue('--scale')).toBe('1.5');
   expect(savedLayout()).toMatchObject({ textSize: 150 });
   await clickIn(topBar(), /^Find/);
-  const find = await shownDialog('Find anything');
+  const find = await findDialog('Find anything');
   await user.paste('Text size');
   await clickIn(find, /^Text size: 125/, 'option');
   expect(style.getPropertyValue('--scale')).toBe('1.25');

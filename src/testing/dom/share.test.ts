@@ -6,8 +6,9 @@ import { readRunLink } from '../../session/links/link.ts';
 import * as imageExport from '../../ui/features/share/picture/ImageExport.tsx';
 import { encodeQrCode } from '../../ui/features/share/QrCode.tsx';
 import { downloadFrom } from './support/fileTransfers.ts';
+import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
+import { clickIn, openMenu } from './support/input.ts';
 import { openPage } from './support/page.tsx';
-import { chooseIn, clickIn, readRows, shownDialog, textOf, topBar } from './support/toolControls.ts';
 
 // oxlint-disable-next-line no-restricted-properties -- the test reads what the page has copied
 const readClipboard = (): Promise<string> => navigator.clipboard.readText();
@@ -24,7 +25,7 @@ it('shares a link and embed code that hold the chosen parts of the run', async (
   const { event } = await cluster.step({ run: 350 });
   page.first.select({ kind: 'node', node: 'S3' });
   await clickIn(topBar(), 'Share');
-  const dialog = await shownDialog('Share');
+  const dialog = await findDialog('Share');
   const field = within(dialog).getByLabelText<HTMLInputElement>('Link');
   const table = within(dialog).getByRole('table');
   const contents = () => {
@@ -32,7 +33,7 @@ it('shares a link and embed code that hold the chosen parts of the run', async (
     return { branches: run.branches.length, time: run.time, selection: view?.selection };
   };
 
-  const rows = readRows(table);
+  const rows = rowsIn(table);
   expect(rows.map(([part]) => part)).toEqual([
     'Runseed 42, 3 nodes, 1 command',
     expect.stringMatching(/^Branches.+ · .+ \(open\)$/),
@@ -72,7 +73,7 @@ it('downloads and copies the run in each form', async () => {
   const { cluster } = await openPage();
   await cluster.open({ nodes: 1, seed: 42 });
   await cluster.write('colour', 'red');
-  const more = (item: string) => chooseIn(topBar(), 'More', item);
+  const more = (item: string) => openMenu(topBar(), 'More', item);
 
   const scenario = await downloadFrom(() => more('Download the scenario'));
   expect(scenario.name).toBe('run-seed-42.raft.json');

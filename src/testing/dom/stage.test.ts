@@ -3,25 +3,11 @@ import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { lerpPoint, type Point } from '../../ui/viz/geometry.ts';
-import {
-  activate,
-  activateIn,
-  checkedItems,
-  choose,
-  cutsOf,
-  dialog,
-  disabledItems,
-  menu,
-  message,
-  node,
-  openRun,
-  rightClick,
-  textOf,
-  textsIn,
-  THREE_NODES,
-} from './cluster.testkit.ts';
-import { settle, user } from './support/page.tsx';
 import { drawFrame } from './support/time.ts';
+import { checkedItems, dialog, disabledItems, menu, message, node, textOf, textsIn } from './support/queries.ts';
+import { choose, clickIn, rightClick, user } from './support/input.ts';
+import { cutsOf, openRun, THREE_NODES } from './support/runs.ts';
+import { settle } from './support/page.tsx';
 
 const nameOf = (element: Element): string | null => element.getAttribute('aria-label');
 const stage = (): HTMLElement => screen.getByLabelText('Cluster of 3 nodes');
@@ -180,7 +166,7 @@ it('delays, drops and copies messages and cuts links by pointer, and selects by 
   release = await drag(stage(), ...line, true);
   await release();
   expect(textsIn(screen.getByLabelText('Network partitioned: S1 and S2; S3'), 'tspan')).toEqual(['partitioned', 'at 0.100 s']);
-  await activate(screen.getByTestId('link-S1-S3'));
+  await user.click(screen.getByTestId('link-S1-S3'));
   expect(cutsOf(page)).toEqual(['S2>S3', 'S3>S2']);
   await rightClick(assertDefined(screen.getAllByText('Drag to change the cut')[0], 'an end of the cut'), 'Heal these links');
   expect(cutsOf(page)).toEqual([]);
@@ -188,7 +174,7 @@ it('delays, drops and copies messages and cuts links by pointer, and selects by 
   node('S1').focus();
   await user.keyboard('{ArrowLeft}{ArrowUp}{ArrowRight}{Enter}');
   expect(THREE_NODES.map((id) => node(id).getAttribute('aria-pressed'))).toEqual(['false', 'false', 'true']);
-  await activate(stage());
+  await user.click(stage());
   expect(screen.queryByTestId('inspector')).toBeNull();
   node('S2').focus();
   await user.keyboard('{Shift>}{F10}{/Shift}');
@@ -215,6 +201,6 @@ it('labels nodes, entries in flight and requests, and leads from the help on sym
   expect(textsIn(node('S2'), 'text')).toEqual(['S2leader', 'heartbeat in 120 ms', 'term', '1']);
 
   await user.keyboard('?');
-  await activateIn(dialog(), /^All keys/);
+  await clickIn(dialog(), /^All keys/);
   expect(textOf(dialog())).toContain('Draw a line across the stage to cut the links that it crosses.');
 });

@@ -1,11 +1,12 @@
 /** DOM tests of a story, with that of a known bug as the example. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import story from '../../scenarios/zoo/02-forgets-its-vote.json' with { type: 'json' };
+import { labelled, textsIn, topBar } from './support/queries.ts';
+import { clickIn } from './support/input.ts';
 import { openPage } from './support/page.tsx';
-import { clickIn, part, textsIn, topBar } from './support/within.ts';
+import story from '../../scenarios/zoo/02-forgets-its-vote.json' with { type: 'json' };
 
-const text = () => part('Story');
+const text = () => labelled('Story');
 const press = (name: string | RegExp) => clickIn(text(), name);
 const headings = () => textsIn(text(), 'h2, h3');
 

@@ -2,8 +2,10 @@
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { timelineStore } from '../../ui/state/timelineStore.ts';
-import { chooseFromMenu, clickIn, labelled, openSampleRun, textsOf } from './sampleRun.testkit.ts';
-import { settle, user } from './support/page.tsx';
+import { labelled, textsIn } from './support/queries.ts';
+import { choose, clickIn, user } from './support/input.ts';
+import { openSampleRun } from './support/sampleRun.ts';
+import { settle } from './support/page.tsx';
 
 it('zooms, seeks and selects on the timeline, and describes the event at the playhead', async () => {
   const { state, eventOf } = await openSampleRun();
@@ -40,16 +42,17 @@ it('zooms, seeks and selects on the timeline, and describes the event at the pla
   expect(state().frame.eventCount).toBe(eventOf('S2', 135));
 
   const line = labelled('What just happened');
-  expect(textsOf(line, '.clip')).toEqual(['S2 commits entry 4: 2 nodes have it, and 2 are needed.', 'caused by: S1’s write is on disk']);
+  expect(textsIn(line, '.clip')).toEqual(['S2 commits entry 4: 2 nodes have it, and 2 are needed.', 'caused by: S1’s write is on disk']);
   await clickIn(line, /^Why/);
   expect(state().selection).toEqual({ kind: 'event', event: eventOf('S2', 135) });
 
   await user.click(labelled('S3, follower in term 7', timeline));
   expect(state().selection).toEqual({ kind: 'node', node: 'S3' });
-  expect(textsOf(timeline, '[aria-pressed=true]')).toEqual(['S3']);
+  expect(textsIn(timeline, '[aria-pressed=true]')).toEqual(['S3']);
 
   const filter = screen.getByText('Causes');
-  await chooseFromMenu(filter, 'No heartbeats');
+  await user.click(filter);
+  await choose('No heartbeats');
   expect(filter.textContent).toBe('No heartbeats');
   expect(timelineStore.getState().filter).toBe('noHeartbeats');
 });

@@ -1,16 +1,18 @@
 /** DOM tests of the controls that move through time: steps, speed, the playhead, undo and branches. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { chooseFromMenu, clickIn, labelled, openSampleRun, textsOf } from './sampleRun.testkit.ts';
-import { click, user } from './support/page.tsx';
 import { passTimeUntil } from './support/time.ts';
+import { labelled, menuItems, textsIn } from './support/queries.ts';
+import { choose, click, clickIn, user } from './support/input.ts';
+import { openSampleRun } from './support/sampleRun.ts';
 
 it('steps in both directions by the chosen unit, and through the events of one node', async () => {
   const { state, eventOf } = await openSampleRun();
   const position = () => state().frame.eventCount;
 
   await user.keyboard('{Shift>}T{/Shift}');
-  await chooseFromMenu(labelled('step by auto'), 'commit');
+  await user.click(labelled('step by auto'));
+  await choose('commit');
   await user.click(labelled('Previous commit'));
   expect(position()).toBe(eventOf('S2', 135));
   expect(screen.getByTestId('clock').textContent).toBe('0.135 s');
@@ -46,8 +48,8 @@ it('sets the speed by presets, the slider and keys, and plays, skips a wait and 
   const panel = screen.getByRole('dialog');
   await user.click(labelled('1/2×', panel));
   expect(playback().speed).toBe(1 / 2);
-  expect(textsOf(panel, '[aria-pressed=true]')).toEqual(['1/2×']);
-  expect(textsOf(panel, 'p')).toEqual(['1/2×: one virtual second takes 2 s; a 10 ms message flies for 20 ms.']);
+  expect(textsIn(panel, '[aria-pressed=true]')).toEqual(['1/2×']);
+  expect(textsIn(panel, 'p')).toEqual(['1/2×: one virtual second takes 2 s; a 10 ms message flies for 20 ms.']);
   panel.querySelector<HTMLElement>('[role=slider]')?.focus();
   await user.keyboard('{Home}{Escape}');
   expect(playback().speed).toBe(1 / 1000);
@@ -91,7 +93,9 @@ it('seeks with the playhead, undoes and redoes a command, and switches branches'
   await cluster.step({ crash: 'S1' });
   const branched = await cluster.now();
   const branches = labelled('Branch: crash S1, one of 2');
-  expect(await chooseFromMenu(branches, 'main')).toEqual(['main, until 0.178 s', 'crash S1 at 0.165 s, until 0.165 s']);
+  await user.click(branches);
+  expect(menuItems()).toEqual(['main, until 0.178 s', 'crash S1 at 0.165 s, until 0.165 s']);
+  await choose('main');
   expect(branches.textContent).toBe('main');
   expect(state().frame.nodes[0]?.status).toBe('up');
   await user.click(screen.getByText('Undo', { selector: '[role=status] li:last-child *' }));
@@ -103,7 +107,7 @@ it('offers to crash a stable leader when no election is ahead', async () => {
   await cluster.step({ heal: true });
   await user.keyboard('...{ArrowRight}');
   const notice = screen.getByRole('alert');
-  expect(textsOf(notice, 'p')).toEqual(['No election ahead: S2 leads, and everyone hears it.']);
+  expect(textsIn(notice, 'p')).toEqual(['No election ahead: S2 leads, and everyone hears it.']);
   await clickIn(notice, 'Crash S2');
   expect(state().frame.nodes.map(({ status }) => status)).toEqual(['up', 'down', 'up']);
   expect(notice.isConnected).toBe(false);

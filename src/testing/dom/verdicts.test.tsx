@@ -41,10 +41,11 @@ import {
 } from '../../ui/state/editor/exercises.ts';
 import { ExercisePresentationView, PresentedExerciseCode } from '../../ui/app/editor/CourseParts.tsx';
 import { onlyInFullTier } from '../sweep.ts';
-import { click, settle, settleAfter } from './support/page.tsx';
 import { standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab, type ViewTab } from './support/singleView.tsx';
 import { finishWork, passTimeUntil } from './support/time.ts';
+import { click } from './support/input.ts';
+import { settle, settleAfter } from './support/page.tsx';
 
 let page: PageController;
 let show: ViewTab['show'];

@@ -27,9 +27,9 @@ import { copyToMyRaft, linkToSource, leaveEditor, openEditor } from '../../ui/st
 import { openExercise, showExerciseSolution } from '../../ui/state/editor/openExercise.ts';
 import { getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from '../../ui/state/editor/savedSources.ts';
 import { onlyInFullTier } from '../sweep.ts';
-import { settle, settleAfter } from './support/page.tsx';
 import { standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab, type ViewTab } from './support/singleView.tsx';
+import { settle, settleAfter } from './support/page.tsx';
 
 /** Stands in for the grader, which has its own tests. Code passes unless it contains the word "wrong". */
 function grade({ code: { text }, quick }: GradeRequest): CodeGradeResult {

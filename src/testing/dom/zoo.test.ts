@@ -1,12 +1,13 @@
 /** DOM tests of the button that describes the known bugs of a run. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { labelled, textsIn, topBar } from './support/queries.ts';
+import { clickIn } from './support/input.ts';
 import { openPage } from './support/page.tsx';
-import { clickIn, part, textsIn, topBar } from './support/within.ts';
 
 it('describes the run’s bug, and compares the run with one without it', async () => {
   const { page } = await openPage({ address: '#bug=commits-old-term' });
-  expect(part('Story').textContent).toMatch(/The correct rule.*own term.*Seen in LogCabin #44/);
+  expect(labelled('Story').textContent).toMatch(/The correct rule.*own term.*Seen in LogCabin #44/);
   await clickIn(topBar(), 'bug on: commits-old-term');
   const description = screen.getByLabelText('Bugs of this run');
   expect(textsIn(description, 'h2, p')).toEqual([

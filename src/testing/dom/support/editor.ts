@@ -7,8 +7,9 @@ import * as stageArea from '../../../ui/app/frame/StageArea.tsx';
 import * as timeBar from '../../../ui/app/frame/TimeBar.tsx';
 import * as freePlay from '../../../ui/app/freePlay/FreePlay.tsx';
 import { computeMinimalTextEdit } from '../../../ui/components/codeMirror.ts';
-import { click, type OpenPage, openPage, settle, user } from './page.tsx';
 import { drawFramesUntil } from './time.ts';
+import { choose, user } from './input.ts';
+import { type OpenPage, openPage, settle } from './page.tsx';
 
 const NOTHING = createElement(Fragment);
 
@@ -52,9 +53,9 @@ export function fileName(): string {
   return screen.getByTitle(/^This text:/).textContent;
 }
 
-export async function chooseFromFileMenu(name: string | RegExp): Promise<void> {
+export async function chooseFromFileMenu(label: string): Promise<void> {
   await user.click(screen.getByTitle(/^This text:/));
-  await click(name, 'menuitem');
+  await choose(label);
 }
 
 /** Returns the dialog that asks before a link's code runs. `settle` doesn't wait for it, because the page is idle while it asks. */

@@ -1,6 +1,5 @@
-/** Opens the whole page in the simulated browser, with a real engine on this thread, and operates it as a user would. */
-import { configure, screen } from '@testing-library/dom';
-import { userEvent } from '@testing-library/user-event';
+/** Opens the whole page in the simulated browser, with a real engine on this thread. */
+import { configure } from '@testing-library/dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { expect, vi } from 'vitest';
 import { allowUserCode } from '../../../hosts/nodeProgram.ts';
@@ -149,7 +148,7 @@ export async function closePage(): Promise<void> {
 
 /** Testing Library lists each element with its markup, in a thousand lines. This keeps one line of names for each role. */
 function summarizeQueryError(message: string): string {
-  const [problem = '', ...roles] = message.split(/^ {2}(?=\w+:$)/m);
+  const [problem = '', ...roles] = message.split(/(?:^ {2}|-{50})(?=\w+:$)/m);
   const namesIn = (role: string): string => [...role.matchAll(/Name (".+"):/g)].map(([, name]) => name).join(' ');
   return [problem.trim(), ...roles.map((role) => `  ${role.slice(0, role.indexOf('\n'))} ${namesIn(role)}`)].join('\n');
 }
@@ -159,24 +158,3 @@ configure({
   asyncWrapper: (action) => settleAfter((action as () => Promise<unknown>)()),
   getElementError: (message) => new Error(summarizeQueryError(message ?? '')),
 });
-
-/** The mouse and the keyboard. Checking `pointer-events` would compute the styles of every ancestor. */
-export const user = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
-
-/** Clicks the only element with this accessible name and role. */
-export async function click(name: string | RegExp, role = 'button'): Promise<void> {
-  const element = screen.getByRole(role, { name });
-  // A button that has just changed ignores clicks for a moment.
-  if (element.hasAttribute('data-fresh')) await drawFramesUntil(() => !element.hasAttribute('data-fresh'));
-  await user.click(element);
-}
-
-/** Opens *Find*, and chooses the first result whose name begins with `name`. */
-export async function chooseFromFind(name: string): Promise<void> {
-  await click(/^Find/);
-  await user.paste(name);
-  const options = screen.getAllByRole('option');
-  const option = options.find(({ textContent }) => textContent.startsWith(name));
-  if (option === undefined) throw new Error(`Find has no “${name}”, only: ${options.map(({ textContent }) => textContent).join('; ')}`);
-  await user.click(option);
-}

@@ -4,8 +4,8 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import { loadWords, WordsProvider } from '../../../ui/state/language.tsx';
 import { PageProvider } from '../../../ui/state/PageProvider.tsx';
-import { openTab, settleAfter } from './page.tsx';
 import { finishWork } from './time.ts';
+import { openTab, settleAfter } from './page.tsx';
 
 export interface ViewTab {
   readonly page: PageController;

@@ -10,7 +10,7 @@ const REACT_TURNS = 3;
 const MAX_FRAMES = 4000;
 
 /**
- * The time that playback sees. Only `passTime` and `passTimeUntil` advance it. How many frames the page needs to settle depends on
+ * The time that playback sees. Only `passTimeUntil` advances it. How many frames the page needs to settle depends on
  * what earlier tests have loaded, and a run's position must not.
  */
 let playbackMs = 0;
@@ -48,10 +48,4 @@ export async function drawFramesUntil(condition: () => unknown, playbackStepMs =
 /** Waits as a user would until `condition` is truthy. A run that is playing advances. */
 export function passTimeUntil(condition: () => unknown): Promise<void> {
   return drawFramesUntil(condition, FRAME_MS);
-}
-
-/** Waits as a user would for `ms`. A run that is playing advances. */
-export function passTime(ms: number): Promise<void> {
-  const end = performance.now() + ms;
-  return passTimeUntil(() => performance.now() >= end);
 }

@@ -13,14 +13,13 @@
  * | 165, 175 | z = plum is sent to S2; S1 appends it at index 5 |
  * | 178 | the run ends, with the reply of S1 still in flight |
  */
-import { screen, within } from '@testing-library/dom';
 import { expect } from 'vitest';
-import type { Entry } from '../../raft/types.ts';
-import type { ClusterState } from '../../session/contract/cluster.ts';
-import type { SavedRun } from '../../session/contract/engineProtocol.ts';
-import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import { showPanel } from '../../ui/state/uiStore.ts';
-import { type OpenPage, openPage, type PageOptions, settle, settleAfter, user } from './support/page.tsx';
+import type { Entry } from '../../../raft/types.ts';
+import type { ClusterState } from '../../../session/contract/cluster.ts';
+import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
+import type { EventId, VirtualMs } from '../../../trace/ids.ts';
+import { showPanel } from '../../../ui/state/uiStore.ts';
+import { type OpenPage, openPage, type PageOptions, settle, settleAfter } from './page.tsx';
 
 interface SampleRun extends OpenPage {
   readonly state: () => ClusterState;
@@ -81,30 +80,4 @@ export async function openSampleRun({ panel, ...options }: PageOptions & { reado
     return event.id;
   };
   return { page, cluster, state, eventOf };
-}
-
-/** Returns the element with this `aria-label`. A query by role is much slower on the whole page. */
-export function labelled(label: string, container: ParentNode = document): HTMLElement {
-  const element = container.querySelector<HTMLElement>(`[aria-label="${label}"]`);
-  if (element === null) throw new Error(`Nothing is labelled “${label}”`);
-  return element;
-}
-
-export function textsOf(container: ParentNode, selector: string): string[] {
-  return [...container.querySelectorAll(selector)].map(({ textContent }) => textContent);
-}
-
-export function clickIn(container: HTMLElement, name: string | RegExp, role = 'button'): Promise<void> {
-  return user.click(within(container).getByRole(role, { name }));
-}
-
-/** Opens a menu, and chooses the entry whose text begins with `entry`. Returns the texts of all its entries. */
-export async function chooseFromMenu(trigger: HTMLElement, entry: string): Promise<string[]> {
-  await user.click(trigger);
-  const items = [...screen.getByRole('menu').querySelectorAll('[role^=menuitem]')];
-  const texts = items.map(({ textContent }) => textContent);
-  const item = items[texts.findIndex((text) => text.startsWith(entry))];
-  if (item === undefined) throw new Error(`The menu has no “${entry}”, only: ${texts.join('; ')}`);
-  await user.click(item);
-  return texts;
 }
