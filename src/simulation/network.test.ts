@@ -3,7 +3,10 @@ import type { Envelope } from '../trace/event.ts';
 import type { NetworkSettings } from '../trace/command.ts';
 import { defaultNetworkSettings } from '../trace/run.ts';
 import {
+  addNetworkNode,
   createNetwork,
+  cutOrHealLinks,
+  listCustomLinks,
   partitionNetwork,
   isNetworkLinkCut,
   listLinks,
@@ -171,6 +174,32 @@ describe('a cut link', () => {
     expect(driver.simulation.conditions.cuts).toHaveLength(4);
     driver.apply({ type: 'heal', links: null });
     expect(driver.simulation.conditions.cuts).toEqual([]);
+  });
+});
+
+describe('adding a node', () => {
+  it('keeps the cuts and settings of every link, and connects the new node to all', () => {
+    const network = createNetwork(ids, defaultNetworkSettings, 5);
+    const cuts = [
+      { from: 'S2', to: 'S1' },
+      { from: 'S3', to: 'S2' },
+    ];
+    cutOrHealLinks(network, cuts, true);
+    setLinkSettings(network, { from: 'S3', to: 'S1' }, { loss: 0.5 });
+    for (const id of ['S4', 'S5']) {
+      addNetworkNode(network, id);
+      expect(listLinks(network, isNetworkLinkCut)).toEqual(cuts);
+      expect(listCustomLinks(network)).toMatchObject([{ from: 'S3', to: 'S1', loss: 0.5 }]);
+    }
+  });
+
+  it('lets no message overtake an earlier one on a link that keeps their order', () => {
+    const network = createNetwork(ids, { ...defaultNetworkSettings, latencyMs: [90, 90], reorder: false }, 5);
+    const reply: Message = { ...message, from: 'S3', to: 'S1' };
+    transmitMessage(network, reply, 0, 1);
+    addNetworkNode(network, 'S4');
+    setLinkSettings(network, null, { latencyMs: [5, 5] });
+    expect(transmitMessage(network, reply, 1, 2).deliverAt).toBeGreaterThanOrEqual(90);
   });
 });
 

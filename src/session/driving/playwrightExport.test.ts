@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ScenarioDocument } from '../../trace/scenario.ts';
+import type { ScenarioDocument, StepDocument } from '../../trace/scenario.ts';
 import { scenarioToPlaywrightTest, stepToPlaywrightLines } from './playwrightExport.ts';
 
 it('exports scenario steps as Playwright fixture calls, with comments and escaped strings', () => {
@@ -31,6 +31,21 @@ test('S1’s "last" write', async ({ cluster }) => {
   await expect(cluster).toHoldEveryProperty();
 });
 `);
+});
+
+it.each<[StepDocument, string]>([
+  [{ restart: 'S1' }, "restart('S1')"],
+  [{ restart: { node: 'S1', options: { preVote: true } } }, "restart('S1', { options: { preVote: true } })"],
+  [{ wipe: 'S1' }, "wipe('S1')"],
+  [{ replace: 'S1' }, "replace('S1')"],
+  [{ pause: 'S1' }, "pause('S1')"],
+  [{ resume: 'S1' }, "resume('S1')"],
+  [{ campaign: 'S1' }, "timeout('S1')"],
+  [{ read: { to: 'S2', key: 'x' } }, "startRead('x', { from: 'S2' })"],
+  [{ read: { to: 'S2', key: 'x', mode: 'lease' } }, "startRead('x', { from: 'S2', mode: 'lease' })"],
+  [{ transfer: { from: 'S1', to: 'S2' } }, "step({ transfer: { from: 'S1', to: 'S2' } })"],
+])('exports %j with all its fields', (step, call) => {
+  expect(scenarioToPlaywrightTest({ version: 1, cluster: { nodes: ['S1', 'S2'] }, steps: [step] })).toContain(`await cluster.${call};`);
 });
 
 it('exports the nodes’ initial state', () => {

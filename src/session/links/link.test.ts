@@ -61,6 +61,25 @@ it('disk faults and operator commands (wipe, restore, recover, replace) round-tr
   expect(readRunLink(writeRunLink(link))).toEqual(link);
 });
 
+it('a node that was added during the run can lead and be selected', async () => {
+  const steps = [
+    { campaign: 'S1' },
+    { run: 100 },
+    { addNode: 'S2' },
+    { change: { via: 'S1', voters: ['S1', 'S2'] } },
+    { run: 500 },
+    { transfer: { from: 'S1', to: 'S2' } },
+    { until: { leader: 'S2' } },
+  ];
+  const played = await linkOfScenario(JSON.stringify({ version: 1, cluster: { nodes: ['S1'] }, steps }));
+  expect(played.made.seen?.leader).toBe('S2');
+  const link: RunLinkContents = {
+    ...played,
+    view: { speed: 1, panel: null, selection: { kind: 'entry', node: 'S2', index: 1 }, compared: null },
+  };
+  expect(readRunLink(writeRunLink(link))).toEqual(link);
+});
+
 it('a link that an earlier version wrote with its moment just after its end opens at the end', () => {
   const link =
     '#v1.r.ZIMCvZa7DcAgDEQXciTABsMsFlUyQPavcpCPUEgdaGgO0OmdbdOXRY5_Nck4aXSJWOfwPkXsfn0M72XDxHwTDcwjmSClc28x5cKF8qeu3T3odgSgyyp5laL4oeDcTI5CHksCWu66acgAjrHP4cAWtKt6AA';

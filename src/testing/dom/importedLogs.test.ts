@@ -44,13 +44,16 @@ it('explains each change of leader in etcd logs, and leads from a statement to i
   expect(headline()).toBe('n1’s process ended.');
   expect(nodes()).toEqual(['n1, leader, term 2, down', 'n2, follower, term 3', 'n3, leader, term 3']);
 
+  const statement = () => textOf(within(report).getByRole('button', { name: /^\d+ /, pressed: true }));
   const evidence = screen.getByLabelText('The lines behind it');
   await clickIn(report, '1 n1 was the leader in term 2.');
   expect(textOf(evidence.querySelector('[data-chosen]') ?? evidence)).toBe('117:44:19 n1.log:69 n1 became leader at term 2');
   expect(citedLine()).toMatch(/ n1\.log:69$/);
   await user.click(within(evidence).getByText('n3.log:86'));
-  expect(textOf(within(report).getByRole('button', { name: /^\d+ /, pressed: true }))).toBe('6 n3 became the leader in term 3.');
+  expect(statement()).toBe('6 n3 became the leader in term 3.');
   expect(citedLine()).toMatch(/ n3\.log:86$/);
+  await user.keyboard('1');
+  expect(statement()).toBe('1 n1 was the leader in term 2.');
 
   await clickIn(changes, /n3 → n1/);
   expect(headline()).toBe('n3 handed over to n1, as asked.');
@@ -58,6 +61,8 @@ it('explains each change of leader in etcd logs, and leads from a statement to i
   expect(nodes()).toContain('n1, leader, term 4');
   await user.keyboard('{ArrowUp}');
   expect(headline()).toBe('n1’s process ended.');
+  await user.keyboard('{ArrowDown}');
+  expect(headline()).toBe('n3 handed over to n1, as asked.');
   await openMenu(screen.getByLabelText('Side panel'), 'Only the evidence', 'Whole files');
   expect(screen.queryByLabelText('Lines of the file')).not.toBeNull();
 

@@ -9,7 +9,7 @@ const cards = () => [...document.querySelectorAll<HTMLElement>('[data-card]')].m
 const card = (key: string) => document.querySelector(`[data-card="${key}"]`)?.textContent;
 const filter = (group: string, name: string) => clickIn(screen.getByLabelText(group, { selector: '[role=radiogroup]' }), name, 'radio');
 
-it('searches and filters the runs, and renames, pins and reopens a saved one', async () => {
+it('searches and filters the runs, and renames, pins, unpins and reopens a saved one', async () => {
   const { cluster } = await openPage({ address: '#bug=forgets-its-vote' });
   await cluster.playToEnd();
   await cluster.open({ nodes: 2 });
@@ -35,7 +35,8 @@ it('searches and filters the runs, and renames, pins and reopens a saved one', a
   await user.paste(' S3 forgets ');
   await user.keyboard('{Enter}');
   await clickIn(recent, 'Pin S3 forgets');
-  expect(within(recent).getByLabelText('Unpin S3 forgets')).toBeDefined();
+  await clickIn(recent, 'Unpin S3 forgets');
+  expect(within(recent).getByLabelText('Pin S3 forgets')).toBeDefined();
   await clickIn(recent, 'S3 forgets');
   expect(await cluster.now()).toMatchObject({ leaders: ['S1', 'S2'] });
 });

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { readTable } from './support/queries.ts';
 import { click } from './support/input.ts';
 import { openPage } from './support/page.tsx';
+import { openRun, THREE_NODES } from './support/runs.ts';
 
 const table = (name: string) => readTable(screen.getByTestId('inspector'), name);
 
@@ -26,6 +27,22 @@ it('shows the state of a leader, and of a follower that is behind', async () => 
   await click(/^S1, follower/);
   expect(table('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''] });
   expect(screen.queryByRole('table', { name: 'Leader' })).toBeNull();
+});
+
+it('tells a term, a vote and an entry that are on disk from those that aren’t fsynced yet', async () => {
+  const nodes = THREE_NODES.map((id) => ({ id, term: 4, log: [2] }));
+  const { cluster } = await openRun({
+    cluster: { nodes },
+    network: { latencyMs: [10, 10] },
+    disk: { fsyncMs: [20, 20] },
+    steps: [{ campaign: 'S1' }, { run: 1 }],
+  });
+  await click(/^S1, candidate/);
+  expect(table('Persistent')).toMatchObject({ currentTerm: ['4', '5'], votedFor: ['–', 'S1'], 'log[]': ['1', 'none'] });
+  await cluster.step({ until: { leader: 'S1' } });
+  expect(table('Persistent')).toMatchObject({ currentTerm: ['5', ''], votedFor: ['S1', ''], 'log[]': ['1', '2'] });
+  await cluster.step({ crash: 'S1' });
+  expect(table('Persistent')).toMatchObject({ currentTerm: ['5', ''], votedFor: ['S1', ''], 'log[]': ['1', ''] });
 });
 
 it('freezes, resumes, crashes and restarts the selected node', async () => {

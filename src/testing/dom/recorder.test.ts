@@ -1,12 +1,12 @@
 /** DOM tests of the recorder. */
-import { screen, within } from '@testing-library/dom';
+import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../../session/driving/drivingContract.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
 import { textOf, topBar } from './support/queries.ts';
 import { clickIn, openMenu, replaceText, user } from './support/input.ts';
-import { openPage } from './support/page.tsx';
+import { openPage, settle } from './support/page.tsx';
 
 const ELECTION = 'Wait until a leader exists that can commit';
 
@@ -75,4 +75,24 @@ it('records a write, repairs its assertion, edits the steps and exports them', a
   await clickIn(topBar(), 'Stop recording');
   expect(screen.queryAllByTestId('step')).toEqual([]);
   expect(textOf(screen.getByLabelText('Story'))).toContain('My write');
+});
+
+it('moves a step by dragging, by keys and from its menu', async () => {
+  const { cluster } = await openPage();
+  const panel = await startRecording(cluster);
+  await cluster.step({ network: { loss: 0.1 } });
+  await cluster.step({ network: { duplicate: 0.2 } });
+  const [, first, second] = steps();
+  const handle = (number: number) => within(panel).getByLabelText(`Step ${number}`);
+
+  const dataTransfer = Object.assign(new DataTransfer(), { setDragImage: () => undefined });
+  fireEvent.dragStart(within(handle(3)).getByText('3'), { dataTransfer });
+  fireEvent.drop(handle(1), { dataTransfer });
+  await settle();
+  expect(steps()).toEqual([second, ELECTION, first]);
+  await user.click(handle(1));
+  await user.keyboard('{Alt>}{ArrowDown}{/Alt}');
+  expect(steps()).toEqual([ELECTION, second, first]);
+  await openMenu(panel, 'Change step 3', 'Move up');
+  expect(steps()).toEqual([ELECTION, first, second]);
 });

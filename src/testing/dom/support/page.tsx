@@ -45,7 +45,7 @@ export interface PageOptions {
 
 export interface OpenPage {
   readonly page: PageController;
-  /** The API of the Playwright fixture, to arrange a run and to read its state. Each call ends once the page has rendered. */
+  /** The driver behind the Playwright fixture, to arrange a run and read its state. Each call ends once the page has rendered. */
   readonly cluster: PlaygroundDriver;
 }
 

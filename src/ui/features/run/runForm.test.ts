@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
-import { defaultRaftOptions } from '../../../trace/run.ts';
+import { defaultRaftOptions, type RunSetup } from '../../../trace/run.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import { raftOptionsToDraft } from '../../state/formDrafts.ts';
-import { initialRunForm, setupToRunForm, findMatchingTimingPreset, timingPresets, type RunForm, validateRunForm } from './runForm.ts';
+import {
+  initialRunForm,
+  keepHiddenSettings,
+  setupToRunForm,
+  findMatchingTimingPreset,
+  timingPresets,
+  type RunForm,
+  validateRunForm,
+} from './runForm.ts';
 
 const ms = (low: number, high: number) => ({ low: String(low), high: String(high) });
 const good: RunForm = {
@@ -106,4 +114,23 @@ test('every preset is valid without a warning, and is recognised again', () => {
   }
   expect(findMatchingTimingPreset(setupToRunForm(firstVisitSetup))?.name).toBe('playground');
   expect(findMatchingTimingPreset({ ...good, heartbeat: '51' })).toBeNull();
+});
+
+test('editing a recording’s settings takes every field of the form, and keeps what the form can’t show', () => {
+  const { cluster, network, disk } = firstVisitSetup;
+  const present: RunSetup = {
+    seed: 1,
+    cluster: { ...cluster, nodes: cluster.nodes.map((node) => ({ ...node, term: 7 })) },
+    network: { ...network, mode: 'manual' },
+    disk: { ...disk, mode: 'manual' },
+  };
+  const edit = (changes: Partial<RunForm>) =>
+    keepHiddenSettings(validateRunForm({ ...good, ...changes }, englishWords).setup ?? expect.unreachable(), present);
+  expect(edit({ heartbeat: '35', latency: ms(7, 19), fsync: ms(11, 13), bugs: ['half-is-enough'] })).toMatchObject({
+    seed: 42,
+    cluster: { nodes: present.cluster.nodes, options: { heartbeatMs: 35 }, bugs: ['half-is-enough'] },
+    network: { latencyMs: [7, 19], duplicate: 0.025, mode: 'manual' },
+    disk: { fsyncMs: [11, 13], mode: 'manual' },
+  });
+  expect(edit({ size: '3' }).cluster.nodes.map(({ term }) => term)).toEqual([0, 0, 0]);
 });
