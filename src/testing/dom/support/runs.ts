@@ -1,5 +1,6 @@
 /** Opens the page with a given run, and reads what the user did to the run. */
 import { vi } from 'vitest';
+import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import * as initialRun from '../../../session/page/initialRun.ts';
 import type { RunCommand } from '../../../trace/command.ts';
@@ -11,8 +12,11 @@ import { openPage, type PageOptions } from './page.tsx';
  * `commands` is the result of `watchCommands`.
  */
 export async function openRun(scenario: Omit<ScenarioDocument, 'version'>, options?: PageOptions) {
+  const text = JSON.stringify({ version: 1, ...scenario });
+  // This throws the reason why a scenario is invalid. The page would only wait for a run.
+  decodeScenario(text);
   vi.spyOn(initialRun, 'openInitialRun').mockImplementation(async (page) => {
-    await page.openScenario(JSON.stringify({ version: 1, ...scenario }), 'the run');
+    await page.openScenario(text, 'the run');
   });
   const { cluster, page } = await openPage(options);
   await cluster.playToEnd();
