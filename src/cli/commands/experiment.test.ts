@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type ReplayableTrial, planExperiment, runTrial } from '../../experiments/trials.ts';
 import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
 import type { ExperimentMetricName } from '../../experiments/experimentDefinition.ts';
@@ -18,6 +18,7 @@ import { experimentWords } from '../../i18n/en/experimentWords.ts';
 import { englishScenarioReasonFormatter } from '../../i18n/en/scenarioReasons.ts';
 import { explainExperimentTrial } from '../../i18n/en/trialReasons.ts';
 import { plainText } from '../../i18n/text.ts';
+import * as trialThreads from '../experiments/trialThreads.ts';
 import { experimentCommand } from './experiment.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
@@ -191,6 +192,13 @@ describe('experiment', () => {
     [[], 'Name an experiment'],
   ])('refuses %j', async (args, sentence) => {
     expect(await call(...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(sentence) as string });
+  });
+
+  it('asks for as many threads as --threads says', async () => {
+    const runTrials = vi.spyOn(trialThreads, 'runTrialsOnThreads').mockResolvedValue([]);
+    onTestFinished(() => runTrials.mockRestore());
+    await call('election-timeout', '--csv', '--threads', '11');
+    expect(runTrials.mock.lastCall?.[2]).toBe(11);
   });
 
   onlyInFullTier(it)('gives the same trial results on three threads as on one', { timeout: 120_000 }, async () => {

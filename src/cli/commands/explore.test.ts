@@ -1,4 +1,5 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import * as exploration from '../../model/exploration.ts';
 import { exhaustivelyTestedBounds } from '../../model/exploration.ts';
 import { exploreCommand, EXPLORE_OPTIONS, parseModelCheckBounds } from './explore.ts';
 import { runWith } from '../parser/command.testkit.ts';
@@ -28,6 +29,17 @@ describe('the options of explore', () => {
     ]);
     expect(bounds).toEqual({ ...exhaustivelyTestedBounds, terms: 3, slowDisks: true, anyAppends: false, noOp: true });
     expect([model, maxStates]).toEqual([true, 9]);
+  });
+
+  it.each([
+    ['modelCheckRealRaft', ['--slow-disks', '--no-op', '--own-messages'], { slowDisks: true, noOp: true, anyAppends: false }],
+    ['modelCheckAbstractRaft', ['--model'], {}],
+  ] as const)('reach %s with %j', async (checker, flags, expected) => {
+    const result = exploration.modelCheckAbstractRaft(exhaustivelyTestedBounds, undefined, { maxStates: 1 });
+    const check = vi.spyOn(exploration, checker).mockReturnValue(result);
+    onTestFinished(() => check.mockRestore());
+    await runWith(exploreCommand, ['--nodes', '1', '--terms', '3', '--entries', '0', '--crashes', '2', ...flags], {});
+    expect(check.mock.lastCall?.[0]).toMatchObject({ nodes: 1, terms: 3, entries: 0, crashes: 2, ...expected });
   });
 
   it.each([[['--terms']], [['--terms', 'many']], [['--nodes', '6']], [['--fast']]])('refuses %j', (words) => {

@@ -8,7 +8,7 @@ import type { CoursePart } from '../../grader/testList.ts';
 import { editReferenceRaft, applyEdits, UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import type { GradingOptions } from '../../session/homework/codeGrading.ts';
-import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
+import { writeCodeAnswerLink, writeCodeTaskLink } from '../../session/homework/codeHomework.ts';
 import { writeTaskLink } from '../../session/homework/taskLinks.ts';
 import { makeAnswer, answerUrl, makeTask } from '../../session/homework/class.testkit.ts';
 import { onlyInFullTier } from '../../testing/sweep.ts';
@@ -98,6 +98,21 @@ it('exits with 1 if only some students pass', async () => {
   const file = join(folder, 'mixed.csv');
   writeFileSync(file, `name,link\nAda,${ada}\nBob,${bob.slice(0, -20)}`);
   expect(await homework([file])).toMatchObject({ code: 1, printed: expect.stringContaining('1 of 2 passed') });
+});
+
+it('grades runs by the task of --task, and prints CSV with --csv', async () => {
+  const task = await makeTask();
+  const file = join(folder, 'task.txt');
+  writeFileSync(file, answerUrl(await makeAnswer(task, 'Ada')));
+  const gradeBy = (given: typeof task) => homework([file, '--csv', '--task', `https://example.org/${writeTaskLink(given)}`]);
+  expect(await gradeBy(task)).toMatchObject({ code: 0, printed: expect.stringMatching(/^name,verdict,.*\nAda,passed,/) });
+  expect(await gradeBy({ ...task, title: 'Other', goals: [{ kind: 'leaders', count: 2 }] })).toMatchObject({ code: 1 });
+});
+
+it('grades code by the task of --task', async () => {
+  const task = writeCodeTaskLink({ title: 'Other', text: '', stage: 'vote' });
+  const { printed } = await homework([answers('stand', { Ann: WHOLE_RAFT }), '--run-code', '--json', '--task', task], { start: dying });
+  expect(JSON.parse(printed)).toMatchObject({ answers: [{ name: 'Ann', verdict: 'otherTask' }] });
 });
 
 it('aligns the table by the width of the names in a terminal', async () => {

@@ -2,13 +2,17 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { LabBuilder } from '../lab/build.ts';
 import { findCheckout } from '../lab/checkout.ts';
 import { readLabgobMessages } from '../lab/labgob.ts';
 import { parseRecording } from '../lab/recording.ts';
+import { RunScript } from '../lab/recording.testkit.ts';
+import * as runner from '../lab/runTests.ts';
 import { scheduleRuns, selectTests } from '../lab/runTests.ts';
 import { parseTestOutput } from '../lab/testOutput.ts';
 import { runWith } from '../parser/command.testkit.ts';
+import * as page from '../site/servePage.ts';
 import { labCommand } from './lab.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lab-'));
@@ -88,4 +92,47 @@ it('finds labgob’s messages anywhere in a long output, also across two chunks'
 
 it('ships its Go files in the package', () => {
   expect((JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] }).files).toContain('src/cli/lab/go');
+});
+
+describe('the options of lab', () => {
+  afterEach(() => vi.restoreAllMocks());
+
+  /** Runs the command with stubs for Go and for the page. The lab's only test fails. */
+  async function runFailingLab(...args: string[]) {
+    const dir = mkdtempSync(join(root, 'checkout'));
+    for (const name of ['raft.go', 'config.go']) writeFileSync(join(dir, name), 'type Raft struct {}');
+    const outputFile = join(dir, 'output');
+    writeFileSync(outputFile, 'printed by the test');
+    const fields = ['currentTerm', 'epoch'].map((path) => ({ path, kind: 'int' as const }));
+    const lab = { goVersion: '1.25', hasVirtualTime: true, fields, predicates: [], tests: ['TestAgree'] };
+    vi.spyOn(LabBuilder.prototype, 'inspect').mockResolvedValue(lab);
+    const build = vi.spyOn(LabBuilder.prototype, 'build').mockResolvedValue('lab.exe');
+    const failed = { ...new RunScript().judge('no agreement'), test: 'TestAgree', number: 1, outputFile };
+    const runTests = vi.spyOn(runner, 'runTests').mockResolvedValue(failed);
+    const show = vi.spyOn(page, 'showFailedRun').mockResolvedValue();
+    const out = join(dir, 'saved');
+    let printed = '';
+    expect(await runWith(labCommand, ['--dir', dir, '--out', out, ...args], { print: (text) => (printed += text) })).toBe(1);
+    return { printed, out, built: build.mock.lastCall, plan: runTests.mock.lastCall?.[0], pageOptions: show.mock.lastCall?.[1] };
+  }
+
+  it('--field and --real-time decide what is built', async () => {
+    expect((await runFailingLab()).built).toMatchObject([{ term: 'currentTerm' }, true]);
+    expect((await runFailingLab('--field', 'term=epoch', '--real-time')).built).toMatchObject([{ term: 'epoch' }, false]);
+  });
+
+  it('--runs, --jobs and --timeout decide how the tests run', async () => {
+    const { plan } = await runFailingLab('--runs', '7', '--jobs', '251', '--timeout', '9');
+    expect(plan).toMatchObject({ runs: 7, jobs: 251, timeoutSeconds: 9 });
+  });
+
+  it('--json prints only JSON, and --out saves the failed run in its folder', async () => {
+    const { printed, out } = await runFailingLab('--json');
+    expect(JSON.parse(printed)).toMatchObject({ outcome: 'failed', failure: { test: 'TestAgree' } });
+    expect(readFileSync(join(out, 'TestAgree.output.txt'), 'utf8')).toBe('printed by the test');
+  });
+
+  it.each(['open', 'no-open'])('--port and --%s apply to the page of the failed run', async (flag) => {
+    expect((await runFailingLab('--port', '8123', `--${flag}`)).pageOptions).toMatchObject({ port: 8123, [flag]: true });
+  });
 });

@@ -1,19 +1,24 @@
 import { mkdtempSync, readFileSync, rmSync, unwatchFile, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
+import * as grader from '../../grader/gradeCode.ts';
 import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { onlyInFullTier, sampleForTestTier } from '../../testing/sweep.ts';
+import * as page from '../site/servePage.ts';
 import { loadBundledStartCodeProcess } from '../userCode/bundledProcess.testkit.ts';
+import * as execPrograms from '../userCode/execPrograms.ts';
 import { type SourceFileTestRequest, testUserSourceFile } from '../userCode/testFile.ts';
 import { testUserRaftCommand, type TestCommandContext } from './test.ts';
 import { runWith } from '../parser/command.testkit.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-raft-'));
 afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
 
 function file(name: string, contents: string | Uint8Array): string {
   writeFileSync(join(folder, name), contents);
@@ -49,6 +54,12 @@ test('--new writes a Raft that passes, and doesn’t overwrite an existing file'
   });
   expect((await run(['--new', twoVotes])).code).toBe(2);
   expect(readFileSync(twoVotes, 'utf8')).toBe(TWO_VOTES);
+});
+
+test('--new --snapshots writes a Raft that takes snapshots', async () => {
+  const name = join(folder, 'snapshots.js');
+  await run(['--new', '--snapshots', name]);
+  expect(readFileSync(name, 'utf8')).toBe(SNAPSHOT_RAFT_SOURCE);
 });
 
 test('a failed test is reported with its line, and the exit code is 1', async () => {
@@ -175,4 +186,47 @@ test('--watch sends each saved version of the source to the page', async () => {
     })
     .toEqual([WHOLE_RAFT, TWO_VOTES]);
   unwatchFile(name);
+});
+
+/** Replaces the program of `--exec` with one in this process that never acts, and so fails. */
+function stubProgram(): void {
+  vi.spyOn(execPrograms, 'startExternalNodePrograms').mockReturnValue({ ask: () => '{}', end: () => undefined });
+}
+
+describe.each([
+  ['a file', [twoVotes]],
+  ['--exec', ['--exec', 'idle', '--runs', join(folder, 'idle')]],
+])('with %s', (_, target) => {
+  const runStage = (...args: string[]) => (stubProgram(), run([...target, '--stage', 'stand', ...args]));
+
+  test('--seed, --quick and --among-ours reach the grader', async () => {
+    const grade = vi.spyOn(grader, 'gradeUserCode');
+    await runStage();
+    await runStage('--seed', '42', '--quick', '--among-ours');
+    expect(grade.mock.calls.map(([{ seed, quick, code }]) => ({ seed, quick, nodes: code.nodes }))).toEqual([
+      { seed: undefined, quick: false, nodes: undefined },
+      { seed: 42, quick: true, nodes: ['S2'] },
+    ]);
+  });
+
+  test('--verbose lists every test that --json does', async () => {
+    const { tests } = JSON.parse((await runStage('--json')).out) as { tests: { title: string }[] };
+    const unlisted = ({ out }: { out: string }) => tests.filter(({ title }) => !out.replaceAll(/\s+/g, ' ').includes(title));
+    expect(unlisted(await runStage())).not.toEqual([]);
+    expect(unlisted(await runStage('--verbose'))).toEqual([]);
+  });
+});
+
+test.each(['open', 'no-open'])('--port and --%s apply to the page of --watch and to that of a failed program', async (flag) => {
+  const args = ['--stage', 'stand', '--port', '8123', `--${flag}`];
+  const options = { port: 8123, [flag]: true };
+  // The error ends the command before it begins to watch the file.
+  const serve = vi.spyOn(page, 'servePage').mockRejectedValue(new Error('served'));
+  await expect(runWith(testUserRaftCommand, [twoVotes, '--watch', ...args], {})).rejects.toThrow('served');
+  expect(serve.mock.lastCall?.[0]).toMatchObject({ options });
+
+  stubProgram();
+  const show = vi.spyOn(page, 'showFailedRun').mockResolvedValue();
+  await run(['--exec', 'idle', '--runs', join(folder, 'idle'), ...args]);
+  expect(show.mock.lastCall?.[1]).toMatchObject(options);
 });
