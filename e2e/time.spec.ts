@@ -151,6 +151,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const future = await pictureOf(playground);
     await playground.key('Home');
     await playground.cluster.leader();
+    await playground.idle();
     const there = await pictureOf(playground);
 
     await playground.key('c');

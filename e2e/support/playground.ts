@@ -203,10 +203,11 @@ export class Playground {
     return this.facts.locator('div', { has: this.page.getByText(name, { exact: true }) }).getByRole('definition');
   }
 
-  /** Runs until a leader is elected and every node has its first entry. Returns the leader's name. */
+  /** Runs until a leader is elected and every node has its first entry, and waits until that is drawn. Returns the leader's name. */
   async elect(): Promise<string> {
     const leader = await this.cluster.leader();
     await this.cluster.agreement();
+    await this.idle();
     return leader;
   }
 
