@@ -190,6 +190,7 @@ test('a client with its own workload is added, examined, and stopped from the st
     await expect(operation(1)).toHaveAccessibleName(/list = c1\.1/);
     await expect(operation(2)).toHaveAccessibleName(/read list/);
     expect(await playground.cluster.scenario()).toContain('readIndex');
+    await playground.idle();
   });
   await test.step('choosing an operation by a click near it, and by keys', async () => {
     const { x, y } = await centerOf(operation(2).locator('rect'));
