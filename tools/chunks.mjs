@@ -77,8 +77,8 @@ const groups = [
   { name: 'codeMirror', test: /@codemirror[\\/]|[\\/]codeMirror\.ts$/ },
 ];
 
-/** Short hashes keep the entry script small, because it lists every file that may be loaded later. */
-const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/[name]-[hash:7][extname]' };
+/** Short hashes and one name for all style sheets keep the entry script small, because it lists every file that may be loaded later. */
+const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/asset-[hash:7][extname]' };
 
 /**
  * Preloads scripts only from the HTML. Otherwise the entry would list the dependencies of every lazy chunk, and every visitor
