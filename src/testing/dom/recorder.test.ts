@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../../session/driving/drivingContract.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
-import { textOf, topBar } from './support/queries.ts';
+import { labelled, textOf, topBar } from './support/queries.ts';
 import { clickIn, openMenu, replaceText, user } from './support/input.ts';
 import { openPage, settle } from './support/page.tsx';
 
@@ -95,4 +95,15 @@ it('moves a step by dragging, by keys and from its menu', async () => {
   expect(steps()).toEqual([ELECTION, second, first]);
   await openMenu(panel, 'Change step 3', 'Move up');
   expect(steps()).toEqual([ELECTION, first, second]);
+});
+
+it('focuses the request form by its shortcut, also while a step is being edited', async () => {
+  const { cluster } = await openPage({ everything: true });
+  const panel = await startRecording(cluster);
+  await cluster.step({ network: { loss: 0.1 } });
+  await openMenu(panel, 'Change step 2', 'Edit as JSON');
+  within(panel).getByLabelText('Edit as JSON').blur();
+  await user.keyboard('s');
+  await settle();
+  expect(document.activeElement).toBe(labelled('key', labelled('Client request')));
 });

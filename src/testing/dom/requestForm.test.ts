@@ -1,10 +1,12 @@
 /** DOM tests of the form that sends a client request by hand, and of the list of these requests. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { runAfterNextPaint } from '../../session/page/animationFrameLoop.ts';
 import { labelled, menuItems, textsIn } from './support/queries.ts';
 import { choose, user } from './support/input.ts';
 import { openSampleRun } from './support/sampleRun.ts';
-import { settle } from './support/page.tsx';
+import { settle, settleAfter } from './support/page.tsx';
+import { finishWork } from './support/time.ts';
 
 async function openForm(): Promise<void> {
   await user.keyboard('s');
@@ -18,6 +20,18 @@ async function send(fields: Record<string, string>): Promise<void> {
   for (const [label, value] of Object.entries(fields)) fireEvent.change(labelled(label, form), { target: { value } });
   await user.click(within(form).getByText(/^(Write|Read)$/));
 }
+
+it('leaves the focus where the user has moved it before the form was painted', async () => {
+  await openSampleRun();
+  fireEvent.keyDown(document.body, { key: 's' });
+  await finishWork();
+  const form = labelled('Client request');
+  expect(document.activeElement).toBe(labelled('key', form));
+  fireEvent.keyDown(labelled('key', form), { key: 'Tab' });
+  labelled('value', form).focus();
+  await settleAfter(new Promise<void>((resolve) => runAfterNextPaint(resolve)));
+  expect(document.activeElement).toBe(labelled('value', form));
+});
 
 it('sends each operation with its fields to the chosen node, and refuses an empty key', async () => {
   const { state } = await openSampleRun();

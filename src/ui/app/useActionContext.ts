@@ -14,8 +14,15 @@ import { layoutStore } from '../state/layoutStore.ts';
 import { openDialog, askWhy } from '../state/uiStore.ts';
 import type { PageActionContext } from './actions.ts';
 
-function focusIn(region: string, selector: string): void {
-  runAfterNextPaint(() => document.querySelector<HTMLElement>(`[data-region=${region}] ${selector}`)?.focus());
+/** Focuses the first match once it is painted, unless the user has pressed a key in a match by then, and may have moved on. */
+function focusAfterPaint(selector: string): void {
+  let wasUsed: boolean | undefined;
+  const onKey = () => (wasUsed ||= document.activeElement?.matches(selector));
+  addEventListener('keydown', onKey, true);
+  runAfterNextPaint(() => {
+    removeEventListener('keydown', onKey, true);
+    if (!wasUsed) document.querySelector<HTMLElement>(selector)?.focus();
+  });
 }
 
 /** Returns the cluster that actions apply to: the second one if it has a selection, or else the first. */
@@ -46,12 +53,12 @@ export function useActionContext(): PageActionContext {
       focusClient: () => {
         // *Show everything* keeps the form at the foot of the side panel.
         if (!(layoutStore.getState().everything && isPartShown('side'))) page.setTool('client');
-        focusIn('client', 'input, textarea');
+        focusAfterPaint('[data-region=client] input');
       },
       focusLesson: () => {
         // The inspector covers the lesson.
         if (document.querySelector('[data-region=left][inert]')) page.first.select(null);
-        focusIn('left', '[data-heading]');
+        focusAfterPaint('[data-region=left] [data-heading]');
       },
       showWhy: () => {
         const cluster = selectedCluster(page);
@@ -59,7 +66,7 @@ export function useActionContext(): PageActionContext {
         const event = eventToExplain(state);
         if (state.selection === null && event !== null) cluster.select({ kind: 'event', event: event.id });
         askWhy();
-        runAfterNextPaint(() => document.querySelector<HTMLElement>('[data-region=inspector]')?.focus());
+        focusAfterPaint('[data-region=inspector]');
       },
     }),
     [page, words, files, downloadSchedule],
