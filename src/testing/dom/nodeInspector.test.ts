@@ -19,10 +19,15 @@ it('shows the state of a leader, and of a follower that is behind', async () => 
 
   await click(/^S2, leader/);
   expect(screen.getByRole('heading', { name: 'S2, leader of term 1' })).toBeDefined();
-  expect(table('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''], 'log[]': ['1–3', 'none'] });
-  expect(table('Volatile')).toMatchObject({ commitIndex: ['3', ''], lastApplied: ['3', ''] });
+  expect(table('Persistent')).toEqual({
+    Persistent: ['on disk', 'not fsynced'],
+    currentTerm: ['1', ''],
+    votedFor: ['S2', ''],
+    'log[]': ['1–3', 'none'],
+  });
+  expect(table('Volatile')).toEqual({ Volatile: ['', ''], commitIndex: ['3', ''], lastApplied: ['3', ''] });
   expect(table('Leader')).toMatchObject({ 'nextIndex[]': ['4', '4', '4', '4'], 'matchIndex[]': ['3', '3', '3', '1'] });
-  expect(table('Configuration')).toMatchObject({ voters: ['S1 S2 S3 S4 S5 · 3 of 5'], 'S2 in it': ['voter'] });
+  expect(table('Configuration')).toEqual({ Configuration: ['from the start'], voters: ['S1 S2 S3 S4 S5 · 3 of 5'], 'S2 in it': ['voter'] });
 
   await click(/^S1, follower/);
   expect(table('Persistent')).toMatchObject({ currentTerm: ['1', ''], votedFor: ['S2', ''] });
