@@ -1,6 +1,7 @@
 /** DOM tests of a story, with that of a known bug as the example. */
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import { labelled, textsIn, topBar } from './support/queries.ts';
 import { clickIn } from './support/input.ts';
 import { openPage } from './support/page.tsx';
@@ -15,6 +16,8 @@ it('goes through a known bug’s chapters in both directions, and to its ending'
   expect(headings()).toEqual(['Forgets its vote']);
   expect(text().textContent).toContain('Known bug 2 of 32');
   expect(text().textContent).toContain(story.description);
+  // Figure 2 has no sentence for the rule that this bug replaces.
+  expect(text().textContent).toContain(`Seen in ${findKnownBug('forgets-its-vote')?.seenIn}`);
 
   await press('Start');
   expect(page.store.getState().playing).toBe(true);

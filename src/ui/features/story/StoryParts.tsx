@@ -195,19 +195,22 @@ export function StoryHeader({ view }: { view: OpenStoryState }) {
           {words.doLab}
         </Button>
       )}
-      {bug !== null && rule !== null && intro && <CorrectRule rule={translateToPageLanguage(rule.sentence)} seenIn={bug.seenIn} />}
+      {bug !== null && intro && <BugBackground rule={rule && translateToPageLanguage(rule.sentence)} seenIn={bug.seenIn} />}
     </div>
   );
 }
 
-function CorrectRule({ rule, seenIn }: { rule: string; seenIn: string }) {
+/** Renders the correct rule, if it has a description, and the implementations that had the bug. */
+function BugBackground({ rule, seenIn }: { rule: string | null; seenIn: string }) {
   const { story: words, zoo } = useAllWords();
   return (
     <div className={styles.asked}>
-      <p className={styles.rule}>
-        <span className={styles.label}>{words.asks}</span>
-        {rule}
-      </p>
+      {rule !== null && (
+        <p className={styles.rule}>
+          <span className={styles.label}>{words.asks}</span>
+          {rule}
+        </p>
+      )}
       <p className={styles.seen}>{zoo.seenIn(seenIn)}</p>
     </div>
   );
