@@ -35,9 +35,14 @@ it('previews and saves the chosen stretch, speed and theme, and refuses an inval
   await replaceText(from, '0.03');
   expect(previewed()).toEqual({ position: 30, speed: 1 / 20, theme: 'light' });
 
-  // An end before the start, and one after the latest time that can be chosen.
-  for (const invalid of ['0.02', '0.501']) {
+  // An end before the start, one after the latest time that can be chosen, and one that is no number.
+  for (const [invalid, marked] of [
+    ['0.02', [from, to]],
+    ['0.501', [to]],
+    ['soon', [to]],
+  ] as const) {
     await replaceText(to, invalid);
+    expect([...dialog.querySelectorAll('[aria-invalid=true]')], invalid).toEqual(marked);
     expect(textOf(status), invalid).toBe('Choose a start and a later end, between 0 and 0.500 s.');
     await user.click(save);
     expect(encode, invalid).not.toHaveBeenCalled();

@@ -4,38 +4,38 @@ import { useState } from 'react';
 import { SliderTrack } from '../../../components/SliderTrack.tsx';
 import { useAllWords, useLazyDialogWords } from '../../../state/language.tsx';
 import { ClipChapterSelect } from './ClipChapterSelect.tsx';
-import { type ClipChapter, type ClipPlan, findClipPlanProblem } from './clipPlan.ts';
+import { type ClipChapter, type ClipEdge, type ClipPlan, findInvalidClipEdges } from './clipPlan.ts';
 import styles from './ClipDialog.module.css';
-
-type Edge = 'from' | 'to';
 
 interface ClipRangeProps {
   readonly plan: ClipPlan;
   readonly chapters: readonly ClipChapter[];
   readonly disabled: boolean;
-  readonly onChange: (plan: ClipPlan, moved: Edge) => void;
+  readonly onChange: (plan: ClipPlan, moved: ClipEdge) => void;
 }
 
 export function ClipRange({ plan, chapters, disabled, onChange }: ClipRangeProps) {
   const words = useLazyDialogWords().clip;
   const { ui } = useAllWords();
-  const [typed, setTyped] = useState<Partial<Record<Edge, string>>>({});
+  const [typed, setTyped] = useState<Partial<Record<ClipEdge, string>>>({});
   // Times are typed in seconds, as the time bar shows them.
   const decimals = plan.axis === 'time' ? 3 : 0;
-  const move = (next: ClipPlan, edge: Edge): void => onChange(edge === 'to' ? { ...next, lastEvent: undefined } : next, edge);
-  const type = (edge: Edge, text: string): void => {
+  const move = (next: ClipPlan, edge: ClipEdge): void => onChange(edge === 'to' ? { ...next, lastEvent: undefined } : next, edge);
+  const type = (edge: ClipEdge, text: string): void => {
     setTyped({ ...typed, [edge]: text });
     const value = text.trim() === '' ? NaN : Number(text.replace(',', '.'));
     move({ ...plan, [edge]: Math.round(value * 10 ** decimals) }, edge);
   };
-  const field = (edge: Edge) => (
+  // An empty run has no valid range, which is no error of the user's.
+  const invalid = plan.end === 0 ? [] : findInvalidClipEdges(plan);
+  const field = (edge: ClipEdge) => (
     <label>
       {words.edges[plan.axis][edge]}
       <input
         inputMode="decimal"
         autoComplete="off"
         value={typed[edge] ?? (plan[edge] / 10 ** decimals).toFixed(decimals)}
-        aria-invalid={findClipPlanProblem(plan) === 'range' || undefined}
+        aria-invalid={invalid.includes(edge) || undefined}
         onChange={(event) => type(edge, event.target.value)}
       />
     </label>

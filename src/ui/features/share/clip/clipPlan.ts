@@ -23,6 +23,8 @@ export interface ClipChapter extends Pick<ClipPlan, 'from' | 'to' | 'lastEvent'>
   readonly name: string;
 }
 
+export type ClipEdge = 'from' | 'to';
+
 export type ClipPlanProblem = 'empty' | 'range' | 'tooLong';
 
 export const MAX_CLIP_SECONDS = 120;
@@ -65,9 +67,16 @@ export function secondsWithinGifTarget(plan: ClipPlan, bytes: number): number | 
   return bytes < GIF_TARGET_BYTES ? null : Math.max(1, Math.ceil((clipSeconds(plan) * GIF_TARGET_BYTES) / bytes) - 1);
 }
 
+/** Returns the ends that aren't positions in the run, or both if they are but the start doesn't come first. */
+export function findInvalidClipEdges(plan: ClipPlan): ClipEdge[] {
+  const both: ClipEdge[] = ['from', 'to'];
+  const outside = both.filter((edge) => !(plan[edge] >= 0 && plan[edge] <= plan.end));
+  return outside.length > 0 || plan.from < plan.to ? outside : both;
+}
+
 export function findClipPlanProblem(plan: ClipPlan): ClipPlanProblem | null {
   if (plan.end === 0) return 'empty';
-  if (!(plan.from >= 0 && plan.from < plan.to && plan.to <= plan.end)) return 'range';
+  if (findInvalidClipEdges(plan).length > 0) return 'range';
   return Math.round(clipSeconds(plan)) > MAX_CLIP_SECONDS ? 'tooLong' : null;
 }
 
