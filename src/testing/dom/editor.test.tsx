@@ -2,11 +2,14 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import type { PageController } from '../../session/contract/page.ts';
+import * as decodeBytes from '../../session/importedLogs/decodeBytes.ts';
 import { openUrlHash } from '../../ui/app/routes/routes.ts';
 import { CodeFileMenu } from '../../ui/features/editor/CodeFileMenu.tsx';
+import { editorStore } from '../../ui/state/editor/editorStore.ts';
 import { codeRunningOnNode } from '../../ui/state/editor/runningCode.ts';
 import { linkToSource, openEditor } from '../../ui/state/editor/openEditor.ts';
 import * as files from '../../ui/state/files.ts';
+import { screenStore, showOverlayPage } from '../../ui/state/mode.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { onlyInFullTier } from '../sweep.ts';
 import {
@@ -60,6 +63,20 @@ it('downloads, opens, resets and restores the code from the file menu', async ()
   expect(readCode('The chosen version')).toBe(edited);
   await click('Go back to this version');
   expect([readCode(), screen.queryByRole('dialog')]).toEqual([edited, null]);
+});
+
+it('doesn’t open a file that is still being read when the user goes to Explore', async () => {
+  await openEditorAt();
+  let finishReading = (_text: string): void => undefined;
+  vi.spyOn(decodeBytes, 'readFileText').mockReturnValue(new Promise((resolve) => (finishReading = resolve)));
+  let chooseFile = (): void => undefined;
+  vi.spyOn(files, 'chooseFiles').mockImplementation((take) => (chooseFile = () => take([new File([''], 'slow.js')])));
+  await chooseFromFileMenu('Open a file…');
+  chooseFile();
+  showOverlayPage('explore');
+  finishReading(`${WHOLE_RAFT}// from the file\n`);
+  await settle();
+  expect([screenStore.getState(), editorStore.getState().text]).toEqual(['explore', WHOLE_RAFT]);
 });
 
 it('leads from the file menu to the exercises and back', async () => {

@@ -29,10 +29,7 @@ export type FileOpener = (isCurrent: () => boolean) => unknown;
 export async function findNonScenarioOpener(page: PageController, files: readonly File[], name: string): Promise<FileOpener | null> {
   const [first] = files;
   if (first === undefined) return null;
-  if (files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name)) {
-    const { openCodeFile } = await downloadEditor();
-    return () => openCodeFile(page, first);
-  }
+  if (files.length === 1 && /\.[cm]?[jt]s$/i.test(first.name)) return (await downloadEditor()).codeFileOpener(page, first);
   return (
     (await clipOpener(page, first)) ??
     (await imageOpener(page, first)) ??

@@ -9,12 +9,13 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { chooseFiles } from '../../state/files.ts';
 import { type OpenEditorDocument, useEditorState } from '../../state/editor/editorStore.ts';
 import { MY_RAFT_DOCUMENT_NAME } from '../../state/editor/savedSources.ts';
-import { openCodeFile, downloadSource, copyToMyRaft, resetSource } from '../../state/editor/openEditor.ts';
+import { codeFileOpener, downloadSource, copyToMyRaft, resetSource } from '../../state/editor/openEditor.ts';
 import { SHARED_CODE_DOCUMENT_NAME } from '../../state/editor/editorSync.ts';
 import { useEditorWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { CodeDiffView } from './CodeConsentDialog.tsx';
 import { navigateToEditor, navigateToExercise } from '../../state/lazyModes.ts';
+import { navigateAfter } from '../../state/navigation.ts';
 import styles from './CodeFileMenu.module.css';
 
 export function CodeFileMenu() {
@@ -33,6 +34,9 @@ export function CodeFileMenu() {
     { label: invitation.oneRule, run: () => void navigateToExercise(page, 'rule') },
     { label: invitation.course, run: () => void navigateToExercise(page, 'course') },
   ];
+  const openFile = ([chosen]: readonly File[]): void => {
+    if (chosen !== undefined) void navigateAfter(page, codeFileOpener(page, chosen), (opener) => opener());
+  };
   const entries: MenuEntry[] = [
     { label: words.versions, run: () => setListed(true) },
     {
@@ -43,7 +47,7 @@ export function CodeFileMenu() {
     },
     'separator',
     { label: words.download, run: () => void downloadSource(open) },
-    { label: words.open, run: () => chooseFiles(([chosen]) => void (chosen && openCodeFile(page, chosen))) },
+    { label: words.open, run: () => chooseFiles(openFile) },
     'separator',
     ...(open.name === MY_RAFT_DOCUMENT_NAME ? exercises : others),
   ];

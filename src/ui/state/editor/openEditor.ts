@@ -117,24 +117,30 @@ export async function downloadSource({ file, kept }: OpenEditorDocument): Promis
 const MAX_FILE_BYTES = 4_000_000;
 const MAX_NAME_LENGTH = 60;
 
-/**
- * Loads a code file into the editor's open document, or into the user's own Raft implementation if the editor is closed. The
- * replaced source is kept in the document's version history.
- */
-export async function openCodeFile(page: PageController, file: File): Promise<void> {
+/** Reads a code file, without changing the page. The returned function opens the file, or shows what is wrong with it. */
+export async function codeFileOpener(page: PageController, file: File): Promise<() => unknown> {
   const { files: words } = await loadWords('editor');
   const name = escapeAndTruncate(file.name, MAX_NAME_LENGTH);
-  if (file.size > MAX_FILE_BYTES) return page.notify('bad', words.tooLarge(name, file.size));
+  if (file.size > MAX_FILE_BYTES) return () => page.notify('bad', words.tooLarge(name, file.size));
   const read = await readFileText(file).catch(() => null);
-  if (read === null || read.includes('\0')) return page.notify('bad', words.noText(name));
-  if (read.trim() === '') return page.notify('bad', words.empty(name));
+  if (read === null || read.includes('\0')) return () => page.notify('bad', words.noText(name));
+  if (read.trim() === '') return () => page.notify('bad', words.empty(name));
+  return () => openFileText(page, name, normalizePastedCode(read));
+}
+
+/**
+ * Loads a file's code into the editor's open document, or into the user's own Raft implementation if the editor is closed. The
+ * replaced source is kept in the document's version history.
+ */
+async function openFileText(page: PageController, name: string, text: string): Promise<void> {
   const open = hasCode(page) ? editorStore.getState().open : null;
   const saved = open?.kept ?? getSavedCodeDocument(MY_RAFT_DOCUMENT_NAME, WHOLE_RAFT);
   const before = saved.store.getState().text;
-  saved.replace(normalizePastedCode(read), 'file');
+  saved.replace(text, 'file');
   if (open === null) await openEditor(page);
   revealOpenedRun();
   showPanel('code');
+  const { files: words } = await loadWords('editor');
   if (saved.store.getState().text === before) return page.notify('info', words.same(name));
   return page.notify('good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });
 }
