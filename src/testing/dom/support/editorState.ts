@@ -1,6 +1,5 @@
 /** Keeps what the code editor's modules remember outside their stores from reaching the next page. */
 import { vi } from 'vitest';
-import { createLocalStorageItem, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import * as codeEditor from '../../../ui/features/editor/CodeEditor.tsx';
 import { getBackgroundFuzzer } from '../../../ui/features/fuzzer/backgroundFuzzer.ts';
 import { cancelFuzzTest } from '../../../ui/features/fuzzer/fuzzStore.ts';
@@ -13,14 +12,7 @@ let pageCount = 0;
 export function isolateEditorState(): void {
   const documents = new Map<string, savedSources.SavedCodeDocument>();
   vi.spyOn(savedSources, 'getSavedCodeDocument').mockImplementation((name, start) => {
-    const saved =
-      documents.get(name) ??
-      new savedSources.SavedCodeDocument(start, {
-        text: createLocalStorageItem(`text.${name}`),
-        versions: createLocalStorageItem(`versions.${name}`),
-        ran: createLocalStorageItem(`ran.${name}`),
-        spare: createSessionStorageItem(`text.${name}`),
-      });
+    const saved = documents.get(name) ?? savedSources.loadCodeDocument(name, start);
     documents.set(name, saved);
     return saved;
   });

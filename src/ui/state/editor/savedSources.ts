@@ -213,18 +213,21 @@ export class SavedCodeDocument {
   }
 }
 
+/** Reads a document from the browser's storage. The page needs one object per name, so it calls `getSavedCodeDocument`. */
+export function loadCodeDocument(name: string, start: string): SavedCodeDocument {
+  return new SavedCodeDocument(start, {
+    text: createLocalStorageItem(`text.${name}`),
+    versions: createLocalStorageItem(`versions.${name}`),
+    ran: createLocalStorageItem(`ran.${name}`),
+    spare: createSessionStorageItem(`text.${name}`),
+  });
+}
+
 const documents = new Map<string, SavedCodeDocument>();
 
 /** Returns the editor's saved code document with this name, creating it on first use. `start` is its source until the user edits it. */
 export function getSavedCodeDocument(name: string, start: string): SavedCodeDocument {
-  const kept =
-    documents.get(name) ??
-    new SavedCodeDocument(start, {
-      text: createLocalStorageItem(`text.${name}`),
-      versions: createLocalStorageItem(`versions.${name}`),
-      ran: createLocalStorageItem(`ran.${name}`),
-      spare: createSessionStorageItem(`text.${name}`),
-    });
+  const kept = documents.get(name) ?? loadCodeDocument(name, start);
   documents.set(name, kept);
   return kept;
 }
