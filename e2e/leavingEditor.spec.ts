@@ -51,6 +51,24 @@ test.describe('a rerun that ends late', { tag: '@full' }, () => {
 });
 
 test.describe('a late verdict', { tag: '@full' }, () => {
+  test('on a step doesn’t replace the run that Undo has reopened', async ({ page }) => {
+    const editor = await openVoteStep(page);
+    const verdict = await holdRepliesTo(page, 'judge');
+    const rerun = await holdRepliesTo(page, 'remake');
+    await editor.write(VOTES_FOR_ANYONE);
+    await rerun.release();
+    await verdict.arrived();
+    const undo = await holdRepliesTo(page, 'reopen');
+    await editor.text.blur();
+    await page.keyboard.press('ControlOrMeta+z');
+    await undo.arrived();
+    await verdict.release();
+    await expect(page.locator('[data-tests=failed]')).toBeVisible();
+    await undo.release();
+    await editor.playground.idle();
+    await expectStep(page, 'count');
+  });
+
   test('on a step doesn’t undo Back', async ({ page }) => {
     const editor = await openVoteStep(page);
     const verdict = await holdRepliesTo(page, 'judge');

@@ -73,6 +73,8 @@ export interface PageState {
   readonly work: SlowRequestProgress | null;
   /** The number of unanswered engine requests (seek, step, command, new run). The page is marked idle only when this is 0. */
   readonly pending: number;
+  /** The number of runs that have been requested, and of which the listeners of `Page.watchRuns` haven't been told yet. */
+  readonly openingRuns: number;
   /** Code that is waiting for the user's permission to run. This can also be set in phase `boot`. */
   readonly codeAwaitingConsent: CodeAwaitingConsent | null;
 }
@@ -95,6 +97,7 @@ export const initialPageState: PageState = {
   notices: [],
   work: null,
   pending: 0,
+  openingRuns: 0,
   codeAwaitingConsent: null,
 };
 

@@ -1,4 +1,4 @@
-/** Counts the operations that the page is waiting for, in `PageState.pending`. The page is idle when the count is zero. */
+/** Counts the operations that the page is waiting for. The page is idle when `PageState.pending` is zero. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { PageState } from '../contract/pageState.ts';
 
@@ -15,4 +15,11 @@ export async function runAsPendingOperation<T>(store: StoreApi<PageState>, work:
   } finally {
     changePendingOperationCount(store, -1);
   }
+}
+
+/** Runs `work`, which opens another run, and counts it in `PageState.openingRuns` until it has finished. */
+export function runAsOpeningRun<T>(store: StoreApi<PageState>, work: () => Promise<T>): Promise<T> {
+  const count = (change: 1 | -1): void => store.setState(({ openingRuns }) => ({ openingRuns: openingRuns + change }));
+  count(1);
+  return work().finally(() => count(-1));
 }

@@ -32,7 +32,7 @@ import { PrimaryCluster, type PrimaryClusterDelegate } from './primaryCluster.ts
 import { ClusterComparisonController } from './compare/clusterComparisonController.ts';
 import { ChangedSettingsRerunTracker } from './compare/changedSettingsRerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
-import { changePendingOperationCount, runAsPendingOperation } from './busy.ts';
+import { changePendingOperationCount, runAsOpeningRun, runAsPendingOperation } from './busy.ts';
 import type { AnimationFrameLoop } from './animationFrameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
 import { AutopilotController } from './autopilotController.ts';
@@ -228,20 +228,24 @@ class PlaygroundPage implements PageController {
     this.#undo.redo();
   }
 
-  async newRun(setup: RunSetup): Promise<boolean> {
-    this.pause();
-    if (this.first.isUnresponsive) this.#replaceEngine();
-    const opened = await this.#sendAndShow({ op: 'open', setup });
-    if (opened) this.#afterRunOpened();
-    return opened;
+  newRun(setup: RunSetup): Promise<boolean> {
+    return runAsOpeningRun(this.store, async () => {
+      this.pause();
+      if (this.first.isUnresponsive) this.#replaceEngine();
+      const opened = await this.#sendAndShow({ op: 'open', setup });
+      if (opened) this.#afterRunOpened();
+      return opened;
+    });
   }
 
-  async openScenario(text: string, fileName: string): Promise<boolean> {
-    this.pause();
-    if (this.first.isUnresponsive) await this.restartEngine();
-    const opened = await this.#sendAndShow({ op: 'scenario', text }, fileName);
-    if (opened) this.#afterRunOpened();
-    return opened;
+  openScenario(text: string, fileName: string): Promise<boolean> {
+    return runAsOpeningRun(this.store, async () => {
+      this.pause();
+      if (this.first.isUnresponsive) await this.restartEngine();
+      const opened = await this.#sendAndShow({ op: 'scenario', text }, fileName);
+      if (opened) this.#afterRunOpened();
+      return opened;
+    });
   }
 
   toSavedRun(): SavedRun | null {
@@ -253,7 +257,7 @@ class PlaygroundPage implements PageController {
   }
 
   openSavedRun(run: SavedRun): Promise<RefusalOrErrorMessage | null> {
-    return this.#replaceRun(() => this.first.reopen(run), true);
+    return runAsOpeningRun(this.store, () => this.#replaceRun(() => this.first.reopen(run), true));
   }
 
   record(change: RecordingChange): Promise<RefusalOrErrorMessage | null> {
@@ -273,18 +277,20 @@ class PlaygroundPage implements PageController {
     return null;
   }
 
-  async rerun(change: ComparisonSetupChange, title: string | null): Promise<boolean> {
-    this.pause();
-    if (this.first.isUnresponsive) await this.restartEngine();
-    const { story } = this.first.store.getState();
-    const opened = await this.#runAndReport(async () => {
-      await this.first.sendRequest(this.#reruns.buildRequest(await this.first.engine.playedRun(), change, title));
-      this.#reruns.recordResult(await this.first.engine.playedRun());
+  rerun(change: ComparisonSetupChange, title: string | null): Promise<boolean> {
+    return runAsOpeningRun(this.store, async () => {
+      this.pause();
+      if (this.first.isUnresponsive) await this.restartEngine();
+      const { story } = this.first.store.getState();
+      const opened = await this.#runAndReport(async () => {
+        await this.first.sendRequest(this.#reruns.buildRequest(await this.first.engine.playedRun(), change, title));
+        this.#reruns.recordResult(await this.first.engine.playedRun());
+      });
+      if (!opened) return false;
+      this.first.store.setState({ selection: null, story: story === null ? null : { ...story, changed: true } });
+      this.#notifyRunOpened();
+      return true;
     });
-    if (!opened) return false;
-    this.first.store.setState({ selection: null, story: story === null ? null : { ...story, changed: true } });
-    this.#notifyRunOpened();
-    return true;
   }
 
   code(): Promise<UserCodeControls> {

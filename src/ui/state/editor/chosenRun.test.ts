@@ -1,10 +1,10 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import type { PageController } from '../../../session/contract/page.ts';
 import { threeNodeSetup } from '../../../session/engine/page.testkit.ts';
 import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
 import { navigateNow, navigationStore } from '../navigation.ts';
-import { watchForLaterRun } from './chosenRun.ts';
+import { waitForChosenRun, watchForLaterRun } from './chosenRun.ts';
 
 let page: PageController;
 beforeEach(async () => {
@@ -13,6 +13,26 @@ beforeEach(async () => {
 });
 
 const navigateToAnotherRun = (): Promise<boolean> => navigateNow(page, () => page.newRun({ ...threeNodeSetup }));
+
+it.each<[string, () => unknown]>([
+  ['Undo', () => page.undo()],
+  ['a new run', () => page.newRun(threeNodeSetup)],
+  ['a scenario', () => page.openScenario('{ "version": 1, "cluster": { "nodes": ["A"] }, "steps": [] }', 'one.json')],
+  ['a rerun', () => page.rerun({ bugs: [] }, null)],
+])('waits until %s has replaced the run, also outside a navigation', async (_, open) => {
+  await page.newRun({ ...threeNodeSetup, seed: 99 });
+  const opened = vi.fn<() => void>();
+  page.watchRuns({ beforeSwitch: () => undefined, opened });
+  open();
+  await waitForChosenRun(page);
+  expect(opened).toHaveBeenCalledOnce();
+});
+
+it('stops waiting for a run that the engine refuses', async () => {
+  const opened = page.openScenario('not a scenario', 'bad.json');
+  await waitForChosenRun(page);
+  expect([await opened, page.store.getState().openingRuns]).toEqual([false, 0]);
+});
 
 it('a run that the user navigates to afterwards is a later choice', async () => {
   const hasChosenAnother = watchForLaterRun(page);

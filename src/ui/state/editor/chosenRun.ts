@@ -1,23 +1,26 @@
 /** Keeps the editor's background work from replacing a run that the user has chosen in the meantime. */
+import type { StoreApi } from 'zustand/vanilla';
 import type { PageController } from '../../../session/contract/page.ts';
 import { navigationStore } from '../navigation.ts';
 import { isPreviewOpening, waitForPreviews } from '../runPreview.ts';
 
 /**
- * Resolves once no navigation is in progress and no experiment's trial is opening. A preview that follows a verdict must wait for
- * this, and then check which run is open. Otherwise it would replace the run that the user has just chosen.
+ * Resolves once no navigation is in progress and no run is opening. A preview that follows a verdict must wait for this, and then
+ * check which run is open. Otherwise it would replace the run that the user has just chosen.
  */
-export async function waitForChosenRun(): Promise<void> {
+export async function waitForChosenRun({ store }: PageController): Promise<void> {
   await navigationStore.getState().historyHandled;
-  while (navigationStore.getState().current !== null || isPreviewOpening('experiment')) {
-    await waitForPreviews('experiment');
-    if (navigationStore.getState().current !== null) await nextNavigationChange();
+  for (;;) {
+    if (navigationStore.getState().current !== null) await nextChange(navigationStore);
+    else if (isPreviewOpening('experiment')) await waitForPreviews('experiment');
+    else if (store.getState().openingRuns > 0) await nextChange(store);
+    else return;
   }
 }
 
-function nextNavigationChange(): Promise<void> {
+function nextChange(store: Pick<StoreApi<unknown>, 'subscribe'>): Promise<void> {
   return new Promise((resolve) => {
-    const unsubscribe = navigationStore.subscribe(() => {
+    const unsubscribe = store.subscribe(() => {
       unsubscribe();
       resolve();
     });
@@ -44,7 +47,7 @@ export function watchForLaterRun({ first: { store } }: PageController): () => Pr
   return async () => {
     // A run that opens late for an earlier navigation doesn't count, and neither does a navigation that keeps the run.
     if (navigationCount === before.navigationCount) return false;
-    while (navigationStore.getState().current?.phase === 'open' && !isQueuedBehindCaller()) await nextNavigationChange();
+    while (navigationStore.getState().current?.phase === 'open' && !isQueuedBehindCaller()) await nextChange(navigationStore);
     return store.getState().openedAs !== before.openedAs;
   };
 }

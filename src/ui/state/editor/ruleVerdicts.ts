@@ -134,7 +134,7 @@ class LiveRuleGrader {
   /** Shows `scene`. `opens` is true for an exercise's first run. A later one replaces only a visible run of the same rule. */
   async #show(scene: RuleExampleRun, signal: AbortSignal, opens: boolean): Promise<boolean> {
     const run = await stageRunOf(scene);
-    if (!opens) await waitForChosenRun();
+    if (!opens) await waitForChosenRun(this.#page);
     else if (await this.#hasChosenAnother()) return false;
     if (signal.aborted || (!opens && this.#postponeIfLeft(scene.run.cluster.code?.rule))) return false;
     editorStore.getState().open?.kept.markAsRun(scene.run.cluster.code?.text ?? '');

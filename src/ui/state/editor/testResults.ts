@@ -298,7 +298,7 @@ class LiveTestRunner {
     this.#stagedSource = lastValidSource;
     const run = await runOfTest(displayedTestOf(state));
     const { cluster } = await loadWords('write');
-    await waitForChosenRun();
+    await waitForChosenRun(this.#page);
     if (verdictStore.getState().of !== state.of || this.#stagedSource !== lastValidSource) return;
     // Opening a run would close the overlay page, so try again once the user has closed it.
     if (isOverlayPageShown()) this.#stagedSource = '';
