@@ -1,6 +1,6 @@
 /**
- * Implements `npm run bench -- --against COMMIT`. It measures the working tree and another commit alternately, and reports which
- * differences are larger than noise.
+ * Implements `npm run bench -- --against COMMIT`. It measures the working tree and another commit in paired rounds, and reports
+ * which differences are larger than noise.
  */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -37,15 +37,9 @@ async function pageRows(folder: string, rounds: number): Promise<BenchRow[]> {
   execFileSync(process.execPath, ['tools/build.mjs'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   const urlOf = async (site?: string): Promise<string> => `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' }, site)}/`;
   // Imported lazily, because a static import would load Playwright into every measured process.
-  const { measureWebPageMetrics } = await import('./pageBench.ts');
-  const pairs = await measureAlternately([await urlOf(), await urlOf(join(folder, 'dist'))], rounds, measureWebPageMetrics);
-  return (pairs[0]?.[0] ?? []).map(({ label, unit }, i) =>
-    comparisonRow(
-      label,
-      unit,
-      pairs.map(([here, there]) => [here[i]?.value ?? NaN, there[i]?.value ?? NaN]),
-    ),
-  );
+  const { compareWebPages } = await import('./pageBench.ts');
+  const metrics = await compareWebPages([await urlOf(), await urlOf(join(folder, 'dist'))], rounds);
+  return metrics.map(({ label, unit, pairs }) => comparisonRow(label, unit, pairs));
 }
 
 async function workloadRow(workload: Workload, folder: string, { commit, rounds, scratch }: GitCommitBenchOptions): Promise<BenchRow> {

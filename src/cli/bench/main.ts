@@ -240,7 +240,7 @@ async function report(given: BenchArguments): Promise<string> {
   if (given.against === null) return `${formatBenchMarkdownTable(await allRows(given, scratch))}\n\n${machine}`;
   const commit = resolveCommit(given.against);
   const table = formatBenchMarkdownTable(await benchmarkAgainstGitCommit({ ...given, commit, scratch }));
-  const method = `The working tree against ${commit}, in processor time: medians of ${given.rounds} alternating rounds.`;
+  const method = `The working tree against ${commit}, in processor time: medians of ${given.rounds} paired rounds.`;
   return `${table}\n\n${method}\nA ratio is the working tree ÷ the commit, with its 95 % confidence interval.\n${machine}`;
 }
 

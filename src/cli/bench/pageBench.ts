@@ -13,6 +13,7 @@ import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { type BenchRow, median } from './benchTable.ts';
 import { benchUiInteractionLatency } from './pageMomentsBench.ts';
+import { measureAlternately, measureTogether } from './pairedRatios.ts';
 import {
   type BrowserCpuLoad,
   measureBrowserCpuLoad,
@@ -95,36 +96,53 @@ export async function benchmarkWebPage(browser: Browser): Promise<BenchRow[]> {
   ];
 }
 
-export interface WebPageMetric {
+export interface ComparedPageMetric {
   readonly label: string;
   readonly unit: string;
-  readonly value: number;
+  /** Each round's values for the two builds. */
+  readonly pairs: readonly (readonly [number, number])[];
 }
 
-/**
- * Measures the performance of one build of the web page in a fresh browser. This is one round of `--against`, the benchmark's
- * comparison with another commit.
- */
-export async function measureWebPageMetrics(url: string): Promise<WebPageMetric[]> {
-  const browser = await launchBrowser();
-  // Discard the first load, which also starts the browser's helper processes.
-  await timeFromNavigation(await newPage(browser, 'default'), url, probePlayButton);
-  const startMs = await timeFromNavigation(await newPage(browser, 'default'), url, probePlayButton);
-  const costs = [{ label: 'default view: until Start responds, in wall time', unit: 'ms', value: startMs }];
+/** Compares two builds of the page for `--against`. Every measurement has a fresh browser. */
+export async function compareWebPages(urls: readonly [string, string], rounds: number): Promise<ComparedPageMetric[]> {
+  // Loading keeps the cores busy and is measured in wall time, so the builds take turns.
+  const starts = await measureAlternately(urls, rounds, (url) => inFreshBrowser((browser) => timeSecondStart(browser, url)));
+  const metrics: ComparedPageMetric[] = [{ label: 'default view: until Start responds, in wall time', unit: 'ms', pairs: starts }];
   for (const [label, layout, link] of [
     ['default view', 'default', ''],
     ['all panels', 'everything', ''],
     ['nine nodes, about 200 messages', 'everything', await busyClusterLink()],
   ] as const) {
-    const page = await openPlayingPage(browser, layout, url + link);
-    const { coreShare } = await measureBrowserCpuLoad(browser, page, WATCH_MS.compared);
-    const { frameMs } = await measureAnimationFrames(browser, page, WATCH_MS.compared);
-    costs.push({ label: `${label}: share of a core`, unit: '%', value: 100 * coreShare });
-    costs.push({ label: `${label}: main-thread time per frame, 95th percentile`, unit: 'ms', value: frameMs.p95 });
-    await page.close();
+    const costs = await measureTogether(urls, rounds, (url) => inFreshBrowser((browser) => playingCosts(browser, layout, url + link)));
+    const pairsOf = (figure: keyof PlayingCosts) => costs.map(([a, b]) => [a[figure], b[figure]] as const);
+    metrics.push({ label: `${label}: share of a core`, unit: '%', pairs: pairsOf('corePercent') });
+    metrics.push({ label: `${label}: main-thread time per frame, 95th percentile`, unit: 'ms', pairs: pairsOf('frameMs') });
   }
-  await browser.close();
-  return costs;
+  return metrics;
+}
+
+async function inFreshBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
+  const browser = await launchBrowser();
+  return work(browser).finally(() => browser.close());
+}
+
+/** Discards the first load, which also starts the browser's helper processes. */
+async function timeSecondStart(browser: Browser, url: string): Promise<number> {
+  await timeFromNavigation(await newPage(browser, 'default'), url, probePlayButton);
+  return timeFromNavigation(await newPage(browser, 'default'), url, probePlayButton);
+}
+
+interface PlayingCosts {
+  readonly corePercent: number;
+  /** The 95th percentile. */
+  readonly frameMs: number;
+}
+
+async function playingCosts(browser: Browser, layout: PageLayout, url: string): Promise<PlayingCosts> {
+  const page = await openPlayingPage(browser, layout, url);
+  const { coreShare } = await measureBrowserCpuLoad(browser, page, WATCH_MS.compared);
+  const { frameMs } = await measureAnimationFrames(browser, page, WATCH_MS.compared);
+  return { corePercent: 100 * coreShare, frameMs: frameMs.p95 };
 }
 
 function loadRow(label: string, { coreShare, framesPerSecond }: BrowserCpuLoad, baseline: string): BenchRow {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { measureAlternately, estimateMedianRatio } from './pairedRatios.ts';
+import { measureAlternately, measureTogether, estimateMedianRatio } from './pairedRatios.ts';
 
 // The ranks are those of the usual table of the sign test, at 95 %.
 it.each([
@@ -31,5 +31,20 @@ it('measureAlternately alternates which side runs first, and keeps each result w
     ['a1', 'b2'],
     ['a4', 'b3'],
     ['a5', 'b6'],
+  ]);
+});
+
+it('measureTogether overlaps the sides of a round but not the rounds, and keeps each result with its side', async () => {
+  const log: string[] = [];
+  const pairs = await measureTogether(['a', 'b'], 2, async (side) => {
+    const result = `${side}${log.push(`${side} starts`)}`;
+    await Promise.resolve();
+    log.push(`${side} ends`);
+    return result;
+  });
+  expect(log).toEqual(['a starts', 'b starts', 'a ends', 'b ends', 'b starts', 'a starts', 'b ends', 'a ends']);
+  expect(pairs).toEqual([
+    ['a1', 'b2'],
+    ['a6', 'b5'],
   ]);
 });

@@ -35,15 +35,36 @@ export function estimateMedianRatio(ratios: readonly number[]): RatioWithConfide
  * Benchmarks each of two alternatives (`sides`) `rounds` times. The order alternates each round, so that neither always runs on
  * the warmer machine.
  */
-export async function measureAlternately<Side, Figures>(
+export function measureAlternately<Side, Figures>(
   sides: readonly [Side, Side],
   rounds: number,
   measure: (side: Side) => Figures | Promise<Figures>,
 ): Promise<[Figures, Figures][]> {
+  return measureInRounds(sides, rounds, async (first, second) => [await measure(first), await measure(second)]);
+}
+
+/**
+ * Like `measureAlternately`, but measures both sides at the same time, so that a change in the machine's speed affects both. That suits
+ * the processor time of work that leaves most of a core idle. The sides take turns to start first.
+ */
+export function measureTogether<Side, Figures>(
+  sides: readonly [Side, Side],
+  rounds: number,
+  measure: (side: Side) => Promise<Figures>,
+): Promise<[Figures, Figures][]> {
+  return measureInRounds(sides, rounds, (first, second) => Promise.all([measure(first), measure(second)]));
+}
+
+/** Swaps the sides in every second round, and returns each round's results in the order of `sides`. */
+async function measureInRounds<Side, Figures>(
+  [a, b]: readonly [Side, Side],
+  rounds: number,
+  measurePair: (first: Side, second: Side) => Promise<[Figures, Figures]>,
+): Promise<[Figures, Figures][]> {
   const pairs: [Figures, Figures][] = [];
   for (let round = 0; round < rounds; round += 1) {
     const isSwapped = round % 2 === 1;
-    const [first, second] = [await measure(sides[isSwapped ? 1 : 0]), await measure(sides[isSwapped ? 0 : 1])];
+    const [first, second] = await (isSwapped ? measurePair(b, a) : measurePair(a, b));
     pairs.push(isSwapped ? [second, first] : [first, second]);
   }
   return pairs;
