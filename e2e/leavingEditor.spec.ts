@@ -12,7 +12,7 @@ import {
   WRONG_QUORUM,
 } from './support/exercises.ts';
 import { holdRepliesTo } from './support/sandboxReplies.ts';
-import { expect, test } from './support/test.ts';
+import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 import { solveAndContinue } from './support/writeCourse.ts';
 
@@ -51,40 +51,30 @@ test.describe('a rerun that ends late', { tag: '@full' }, () => {
 });
 
 test.describe('a late verdict', { tag: '@full' }, () => {
-  test('on a step doesn’t replace the run that Undo has reopened', async ({ page }) => {
-    const editor = await openVoteStep(page);
-    const verdict = await holdRepliesTo(page, 'judge');
-    const rerun = await holdRepliesTo(page, 'remake');
-    await editor.write(VOTES_FOR_ANYONE);
-    await rerun.release();
-    await verdict.arrived();
-    const undo = await holdRepliesTo(page, 'reopen');
-    await editor.text.blur();
-    await page.keyboard.press('ControlOrMeta+z');
-    await undo.arrived();
-    await verdict.release();
-    await expect(page.locator('[data-tests=failed]')).toBeVisible();
-    await undo.release();
-    await editor.playground.idle();
-    await expectStep(page, 'count');
-  });
-
-  test('on a step doesn’t undo Back', async ({ page }) => {
-    const editor = await openVoteStep(page);
-    const verdict = await holdRepliesTo(page, 'judge');
-    const rerun = await holdRepliesTo(page, 'remake');
-    await editor.write(VOTES_FOR_ANYONE);
-    await rerun.release();
-    await verdict.arrived();
-    const back = await holdRepliesTo(page, 'reopen');
-    await page.evaluate(() => history.back());
-    await back.arrived();
-    await verdict.release();
-    await expect(page.locator('[data-tests=failed]')).toBeVisible();
-    await back.release();
-    await editor.playground.idle();
-    await expectStep(page, 'count');
-  });
+  const waysBack: Record<string, (page: Page) => Promise<void>> = {
+    Back: (page) => page.evaluate(() => history.back()),
+    Undo: (page) => page.keyboard.press('ControlOrMeta+z'),
+  };
+  for (const [name, goBack] of Object.entries(waysBack)) {
+    test(`on a step doesn’t replace the run that ${name} is reopening`, async ({ page }) => {
+      const editor = await openVoteStep(page);
+      const verdict = await holdRepliesTo(page, 'judge');
+      const rerun = await holdRepliesTo(page, 'remake');
+      await editor.write(VOTES_FOR_ANYONE);
+      await rerun.release();
+      await verdict.arrived();
+      const back = await holdRepliesTo(page, 'reopen');
+      // In the code, the shortcut would undo the typing.
+      if (name === 'Undo') await editor.text.blur();
+      await goBack(page);
+      await back.arrived();
+      await verdict.release();
+      await expect(page.locator('[data-tests=failed]')).toBeVisible();
+      await back.release();
+      await editor.playground.idle();
+      await expectStep(page, 'count');
+    });
+  }
 
   test('on a rule doesn’t undo Back', async ({ page }) => {
     const editor = await openRuleAfterAnother(page);
