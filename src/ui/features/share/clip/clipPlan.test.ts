@@ -2,7 +2,14 @@
 import { expect, it } from 'vitest';
 import type { SavedRun } from '../../../../session/contract/engineProtocol.ts';
 import { threeNodeSetup } from '../../../../session/engine/page.testkit.ts';
-import { clipFramePositions, type ClipPlan, findClipPlanProblem, secondsWithinGifTarget, suggestClipPlan } from './clipPlan.ts';
+import {
+  clipFramePositions,
+  type ClipPlan,
+  findClipPlanProblem,
+  findInvalidClipEdges,
+  secondsWithinGifTarget,
+  suggestClipPlan,
+} from './clipPlan.ts';
 
 function freePlay(commandTimes: number[], endTime: number, playhead = endTime): SavedRun {
   const commands = commandTimes.map((time) => ({ time, afterEvents: 0, command: { type: 'crash', node: 'S1' } as const }));
@@ -53,4 +60,14 @@ it.each([
   [{ end: 0 }, 'empty'],
 ])('%o has the problem %s', (change, problem) => {
   expect(findClipPlanProblem({ ...tenSeconds, ...change })).toBe(problem);
+});
+
+it.each([
+  [{}, []],
+  [{ from: -1 }, ['from']],
+  [{ from: 9001 }, ['from']],
+  [{ to: NaN }, ['to']],
+  [{ from: tenSeconds.to }, ['from', 'to']],
+])('%o makes the ends %o invalid', (change, edges) => {
+  expect(findInvalidClipEdges({ ...tenSeconds, ...change })).toEqual(edges);
 });
