@@ -22,7 +22,7 @@ export const BENCH_COMMAND_SPEC = {
   options: {
     against: {
       value: 'COMMIT',
-      help: `Measure the working tree and COMMIT by turns, and print ratios. It can compare ${COMPARABLE_SECTIONS.join(', ')}`,
+      help: `Measure the working tree and COMMIT in paired rounds, and print ratios. It can compare ${COMPARABLE_SECTIONS.join(', ')}`,
     },
     rounds: {
       value: 'N',

@@ -73,7 +73,7 @@ export interface PageState {
   readonly work: SlowRequestProgress | null;
   /** The number of unanswered engine requests (seek, step, command, new run). The page is marked idle only when this is 0. */
   readonly pending: number;
-  /** The number of runs that have been requested, and of which the listeners of `Page.watchRuns` haven't been told yet. */
+  /** The number of unfinished calls of `newRun`, `openScenario`, `openSavedRun` and `rerun`. Each may still replace the open run. */
   readonly openingRuns: number;
   /** Code that is waiting for the user's permission to run. This can also be set in phase `boot`. */
   readonly codeAwaitingConsent: CodeAwaitingConsent | null;
