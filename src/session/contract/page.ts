@@ -13,7 +13,7 @@ import type { ComparisonSetupChange } from './comparison.ts';
 import type { UserCodeControls } from './pageCode.ts';
 import type { RecordingChange } from './recording.ts';
 import type { RefusalOrErrorMessage } from './refusalReason.ts';
-import type { AutopilotFaultRate, Notice, NoticeAction, PageState, StagePointerTool, ThemeChoice } from './pageState.ts';
+import type { AutopilotFaultRate, Notice, NoticeAction, NoticeScope, PageState, StagePointerTool, ThemeChoice } from './pageState.ts';
 
 /** The displayed virtual time. It advances smoothly between the simulation worker's updates, so that animations can follow it. */
 export interface PlaybackClock {
@@ -32,7 +32,7 @@ export interface PlaybackClock {
 /** A listener that is notified when another run replaces the displayed one. */
 export interface RunSwitchListener {
   /** Called just before the switch, while the page still has the old run. */
-  beforeSwitch(): void;
+  beforeSwitch?(): void;
   /** Called once the new run is fully open. */
   opened?(): void;
 }
@@ -123,7 +123,8 @@ export interface PageController {
   setAutopilot(pace: AutopilotFaultRate | null): void;
   setTool(tool: StagePointerTool): void;
   setTheme(theme: ThemeChoice): void;
-  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction): void;
+  /** Shows a notice, by default one about the run. */
+  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction, scope?: NoticeScope): void;
   dismissNotice(id: number): void;
   runNoticeAction(id: number): void;
 }

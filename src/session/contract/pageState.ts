@@ -29,6 +29,9 @@ export interface Notice {
   readonly action: NoticeButtonLabel | string | null;
 }
 
+/** What a notice is about. Opening another run removes the notices about the `run`, and keeps those about the `page`. */
+export type NoticeScope = 'run' | 'page';
+
 /** The label and the click handler of a notice's button. */
 export interface NoticeAction {
   readonly label: NonNullable<Notice['action']>;

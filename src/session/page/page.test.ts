@@ -158,6 +158,17 @@ describe('notices', () => {
     await page.newRun(threeNodeSetup);
     expect(page.store.getState().notices).toEqual([]);
   });
+
+  it('about the page survive a new run, with their button', async () => {
+    let clicks = 0;
+    page.notify('info', 'Something of the page.', { label: 'Undo', run: () => (clicks += 1) }, 'page');
+    await page.newRun(threeNodeSetup);
+    expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['Something of the page.']);
+    const id = page.store.getState().notices[0]?.id ?? 0;
+    page.runNoticeAction(id);
+    page.runNoticeAction(id);
+    expect([clicks, page.store.getState().notices]).toEqual([1, []]);
+  });
 });
 
 describe('commands', () => {

@@ -1,6 +1,6 @@
 /** Manages the page's notices: short messages to the user, each with an optional action button. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Notice, NoticeAction, PageState } from '../contract/pageState.ts';
+import type { Notice, NoticeAction, NoticeScope, PageState } from '../contract/pageState.ts';
 
 /** Maximum number of notices shown at once. The oldest is dropped first. */
 const MAX_NOTICES = 5;
@@ -8,7 +8,7 @@ const MAX_NOTICES = 5;
 /** Adds and removes the notices in the page's store, and holds the callbacks of their buttons. */
 export class NoticeManager {
   readonly #store: StoreApi<PageState>;
-  readonly #actions = new Map<number, () => void>();
+  readonly #details = new WeakMap<Notice, { readonly action: NoticeAction | undefined; readonly scope: NoticeScope }>();
   #lastId = 0;
 
   constructor(store: StoreApi<PageState>) {
@@ -16,32 +16,32 @@ export class NoticeManager {
   }
 
   /** Shows a notice, replacing any existing notice with the same message. */
-  add(tone: Notice['tone'], message: Notice['message'], action: NoticeAction | null): void {
+  add(tone: Notice['tone'], message: Notice['message'], action: NoticeAction | undefined, scope: NoticeScope): void {
     this.#lastId += 1;
-    const id = this.#lastId;
-    if (action !== null) this.#actions.set(id, action.run);
-    const notice: Notice = { id, tone, message, action: action?.label ?? null };
+    const notice: Notice = { id: this.#lastId, tone, message, action: action?.label ?? null };
+    this.#details.set(notice, { action, scope });
     const same = JSON.stringify(message);
     this.#store.setState(({ notices }) => ({
       notices: [...notices.filter((other) => JSON.stringify(other.message) !== same), notice].slice(-MAX_NOTICES),
     }));
   }
 
-  /** Removes all notices. Called when another run is opened, since they were about the previous one. */
-  clear(): void {
-    this.#actions.clear();
-    this.#store.setState({ notices: [] });
+  removeAllAboutRun(): void {
+    this.#keepOnly((notice) => this.#details.get(notice)?.scope === 'page');
   }
 
   remove(id: number): void {
-    this.#actions.delete(id);
-    this.#store.setState(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) }));
+    this.#keepOnly((notice) => notice.id !== id);
   }
 
   /** Closes a notice and runs the action of its button. */
   runAction(id: number): void {
-    const run = this.#actions.get(id);
+    const notice = this.#store.getState().notices.find((each) => each.id === id);
     this.remove(id);
-    run?.();
+    if (notice !== undefined) this.#details.get(notice)?.action?.run();
+  }
+
+  #keepOnly(isKept: (notice: Notice) => boolean): void {
+    this.#store.setState(({ notices }) => ({ notices: notices.filter(isKept) }));
   }
 }

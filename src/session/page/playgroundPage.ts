@@ -21,6 +21,7 @@ import {
   initialPageState,
   type Notice,
   type NoticeAction,
+  type NoticeScope,
   type PageState,
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
@@ -112,10 +113,10 @@ class PlaygroundPage implements PageController {
       beforeRunReplaced: () => {
         // Before the first run, any notices are about the attempt to open it, so keep them.
         if (this.store.getState().phase === 'boot') return;
-        for (const watcher of this.#watchers) watcher.beforeSwitch();
+        for (const watcher of this.#watchers) watcher.beforeSwitch?.();
         this.endComparison();
         this.#autopilot.setPace(null);
-        this.#notices.clear();
+        this.#notices.removeAllAboutRun();
       },
       afterUpdate: async (request, before, update) => this.#comparison.second?.syncAfter(request, before, update),
     });
@@ -362,8 +363,8 @@ class PlaygroundPage implements PageController {
     this.store.setState({ theme });
   }
 
-  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction): void {
-    this.#notices.add(tone, message, action ?? null);
+  notify(tone: Notice['tone'], message: Notice['message'], action?: NoticeAction, scope: NoticeScope = 'run'): void {
+    this.#notices.add(tone, message, action, scope);
   }
 
   dismissNotice(id: number): void {

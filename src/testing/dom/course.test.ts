@@ -2,6 +2,7 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { findTheBugLessons } from '../../scenarios/course.ts';
+import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import * as files from '../../ui/state/files.ts';
 import { openLesson } from '../../ui/state/lessons/lessonNavigation.ts';
 import { labelled, textsIn, topBar } from './support/queries.ts';
@@ -58,7 +59,9 @@ it('records a challenge, an exercise of Find the bug and a lesson’s steps, and
   });
   await user.click(screen.getByText('Clear'));
   expect([endOf('Challenges', 'Elect S4'), endOf('Lessons', 'A write')]).toEqual(['1', '5 min']);
+  await settleAfter(page.newRun(firstVisitSetup));
   await user.click(screen.getByText('Undo'));
-  await clickIn(row('Lessons', 'A write'), /Continue$/);
+  await clickIn(topBar(), 'Explore');
+  await clickIn(labelled('Continue'), /^Lesson 4/);
   expect(topBar().textContent).toContain('Lesson 4 A write3 of 4');
 });

@@ -1,13 +1,15 @@
 /** DOM tests of the code editor outside the course: its file menu, its status lines, the tests column and the consent dialog. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
+import { editorWords } from '../../i18n/en/editorWords.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import * as decodeBytes from '../../session/importedLogs/decodeBytes.ts';
 import { openUrlHash } from '../../ui/app/routes/routes.ts';
 import { CodeFileMenu } from '../../ui/features/editor/CodeFileMenu.tsx';
 import { editorStore } from '../../ui/state/editor/editorStore.ts';
 import { codeRunningOnNode } from '../../ui/state/editor/runningCode.ts';
-import { linkToSource, openEditor } from '../../ui/state/editor/openEditor.ts';
+import { codeFileOpener, leaveEditor, linkToSource, openEditor, resetSource } from '../../ui/state/editor/openEditor.ts';
+import { openExercise } from '../../ui/state/editor/openExercise.ts';
 import * as files from '../../ui/state/files.ts';
 import { screenStore, showOverlayPage } from '../../ui/state/mode.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -63,6 +65,35 @@ it('downloads, opens, resets and restores the code from the file menu', async ()
   expect(readCode('The chosen version')).toBe(edited);
   await click('Go back to this version');
   expect([readCode(), screen.queryByRole('dialog')]).toEqual([edited, null]);
+});
+
+it('in an exercise, keeps a notice about the code while the verdict opens its run, and until the user leaves the document', async () => {
+  standInForJobs();
+  const { page } = await openViewTab();
+  const notices = () => page.store.getState().notices;
+  const messages = () => notices().map(({ message }) => message);
+  const openFile = async (text: string) => settleAfter((async () => (await codeFileOpener(page, new File([text], 'mine.js')))())());
+  await settleAfter(openExercise(page, 'rule/quorumSize'));
+  const start = editorStore.getState().text;
+  const runOpened = vi.fn();
+  page.watchRuns({ opened: runOpened });
+
+  await openFile('');
+  await openFile('export function quorumSize(n) {\n  return 1;\n}\n');
+  expect(runOpened).toHaveBeenCalled();
+  expect(messages()).toEqual([editorWords.files.empty('mine.js'), 'mine.js is in the editor now.']);
+  page.runNoticeAction(notices()[1]?.id ?? 0);
+  expect(editorStore.getState().text).toBe(start);
+
+  await openFile(`${start}// Mine.\n`);
+  await settleAfter(resetSource(page));
+  expect(messages()).toContain(editorWords.menu.wasReset);
+  await settleAfter(openExercise(page, 'rule/stepsDown'));
+  expect(messages()).toEqual([]);
+
+  await openFile(`${editorStore.getState().text}// Mine.\n`);
+  await settleAfter(leaveEditor(page));
+  expect(messages()).toEqual([]);
 });
 
 it('doesn’t open a file that is still being read when the user goes to Explore', async () => {

@@ -2,22 +2,38 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
+import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import * as files from '../../ui/state/files.ts';
 import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
 import { clickIn, replaceText, user } from './support/input.ts';
-import { openPage } from './support/page.tsx';
+import { openPage, settleAfter } from './support/page.tsx';
 
 const form = () => labelled('Task');
 const sheet = () => labelled('Homework');
 const linkIn = (scope: HTMLElement) => within(scope).getByLabelText<HTMLInputElement>('Link').value;
 const fill = (scope: HTMLElement, label: string, text: string) => replaceText(within(scope).getByLabelText(label), text);
 
+async function openForm(): Promise<void> {
+  await clickIn(topBar(), 'Explore');
+  await clickIn(labelled('Teach'), /^Set homework/);
+}
+
+it('can undo New task after another run has opened', async () => {
+  const { page } = await openPage();
+  await openForm();
+  await fill(form(), 'Title', 'Two down');
+  await clickIn(form(), 'New task');
+  await settleAfter(page.newRun(firstVisitSetup));
+  await user.click(screen.getByText('Undo'));
+  await openForm();
+  expect(within(form()).getByLabelText<HTMLInputElement>('Title').value).toBe('Two down');
+});
+
 it('carries a task from the form to two students, and their answers to the table of grades', async () => {
   const { cluster } = await openPage();
   await cluster.open({ nodes: 3 });
   await cluster.step({ run: 100 });
-  await clickIn(topBar(), 'Explore');
-  await clickIn(labelled('Teach'), /^Set homework/);
+  await openForm();
   expect(form().textContent).toContain('0.100 s');
   expect(textsIn(form(), '[role=status]')).toEqual(['Give the task a title first.']);
   await fill(form(), 'Title', 'Two down');

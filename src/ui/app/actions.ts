@@ -18,6 +18,7 @@ import { skipLessonAnswerPlayback, goToNextChapter, goToPreviousChapter, toggleP
 import { isOverlayPageShown, setPresenting, showOverlayPage } from '../state/mode.ts';
 import { type DialogName, showPanel, uiStore } from '../state/uiStore.ts';
 import { isPartShown, setPartPreference, toggleEverything } from '../state/frameParts.ts';
+import { dismissLatestNoticeWhen } from '../state/outdatedNotices.ts';
 import { layoutStore } from '../state/layoutStore.ts';
 import { platformShortcut } from '../state/keyboard.ts';
 import { timeoutCommand } from '../../session/facts/members/timeoutCommand.ts';
@@ -88,14 +89,9 @@ function withNode(
 ): void {
   const node = selectedNode(cluster.store.getState());
   if (node !== null) return then(node);
-  const request = words.selectFirst(words.purposes[purpose]);
-  page.notify('info', request);
+  page.notify('info', words.selectFirst(words.purposes[purpose]));
   // The notice would cover the buttons that appear for the selected node.
-  const stop = cluster.store.subscribe((state) => {
-    if (selectedNode(state) === null) return;
-    stop();
-    for (const { id, message } of page.store.getState().notices) if (message === request) page.dismissNotice(id);
-  });
+  dismissLatestNoticeWhen(page, cluster, () => selectedNode(cluster.store.getState()) !== null);
 }
 
 function statusOf(cluster: ClusterHandle, node: NodeId): 'up' | 'paused' | 'down' {

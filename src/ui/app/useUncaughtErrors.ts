@@ -21,7 +21,7 @@ export function useUncaughtErrors(): void {
     const reported = new Set<string>();
     const report = (thrown: unknown) => {
       if (isChunkLoadError(thrown)) {
-        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() });
+        page.notify('bad', words.missing, { label: words.reload, run: () => location.reload() }, 'page');
         return;
       }
       const sentence = thrown instanceof Error ? thrown.message : String(thrown);

@@ -14,6 +14,7 @@ import {
 } from '../../session/facts/members/memberFacts.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
+import { dismissLatestNoticeWhen } from './outdatedNotices.ts';
 import { openDialog, selectClientOperation, uiStore, showPanel } from './uiStore.ts';
 
 /** Stops all automatic clients, or shows a notice if none is running. */
@@ -117,14 +118,7 @@ function suggestMembership(page: PageController, cluster: ClusterHandle): void {
       ? { label: { kind: 'members' }, run: () => openDialog('members') }
       : { label: { kind: 'makeLearner', node: first }, run: () => makeLearner(page, cluster, first) },
   );
-  const hint = page.store.getState().notices.at(-1)?.id ?? 0;
-  const look = (): void => {
-    const shown = page.store.getState().notices.some(({ id }) => id === hint);
-    if (shown && nonMembersOf(cluster).join() === outside.join()) return;
-    for (const stop of stops) stop();
-    if (shown) page.dismissNotice(hint);
-  };
-  const stops = [page.store.subscribe(look), cluster.store.subscribe(look)];
+  dismissLatestNoticeWhen(page, cluster, () => nonMembersOf(cluster).join() !== outside.join());
 }
 
 function nonMembersOf(cluster: ClusterHandle): NodeId[] {

@@ -34,7 +34,7 @@ const watchedPages = new WeakSet<PageController>();
  * current run for `returnFromPreview`. For the editor, all runs with user code count as such a row, however they were opened.
  */
 export function previewRun(page: PageController, owner: PreviewOwner, open: () => Promise<boolean>): Promise<boolean> {
-  if (!watchedPages.has(page)) page.watchRuns({ beforeSwitch: () => undefined, opened: () => recordOpenedRun(page) });
+  if (!watchedPages.has(page)) page.watchRuns({ opened: () => recordOpenedRun(page) });
   watchedPages.add(page);
   const state = previewStore.getState();
   const current = captureUserRun(page);

@@ -11,6 +11,7 @@ import {
 } from '../../session/offline/offlineStatus.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { whenBrowserIdle } from '../../session/page/idle.ts';
+import { dismissLatestNoticeWhen } from './outdatedNotices.ts';
 
 /** The longest wait for the browser to become idle. */
 const IDLE_TIMEOUT_MS = 2000;
@@ -28,22 +29,11 @@ export async function watchForUpdates(page: PageController): Promise<void> {
   const showOffer = (): void => {
     if (offered || !offlineStatusStore.getState().hasUpdate || page.store.getState().playing) return;
     offered = true;
-    page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => switchToNewerVersion(page) });
-  };
-  const findOffer = () =>
-    page.store.getState().notices.find((notice) => typeof notice.message === 'object' && notice.message.kind === 'newerVersion');
-  // Opening another run clears all notices. Show the offer again if the user hadn't dismissed it.
-  const leaves = (): void => {
-    offered = offered && findOffer() === undefined;
-  };
-  page.watchRuns({ beforeSwitch: leaves, opened: showOffer });
-  page.store.subscribe((now, before) => {
-    if (now.playing === before.playing) return;
+    page.notify('info', { kind: 'newerVersion' }, { label: { kind: 'takeNewer' }, run: () => switchToNewerVersion(page) }, 'page');
     // Don't cover a playing run with the offer. The Help dialog still has it.
-    const shown = findOffer();
-    if (now.playing && shown !== undefined) page.dismissNotice(shown.id);
-    showOffer();
-  });
+    dismissLatestNoticeWhen(page, page.first, () => page.store.getState().playing);
+  };
+  page.store.subscribe(showOffer);
   offlineStatusStore.subscribe(showOffer);
   showOffer();
 }

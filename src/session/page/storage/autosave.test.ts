@@ -313,14 +313,15 @@ it('on a full disk everything saved earlier remains', async () => {
   expect(keeping.runs.store.getState().refused).toBeNull();
 });
 
-it('evicting a run shows a notice, and Undo restores and pins it', async () => {
+it('evicting a run shows a notice, and Undo restores and pins it, also after another run has opened', async () => {
   const { page } = await filled(3);
   const [oldest = ''] = browser.rows.keys();
   const text = browser.texts.get(oldest);
   await page.newRun({ ...threeNodeSetup, seed: 9 });
   await pass(1000);
   expect([browser.rows.size, browser.rows.has(oldest)]).toEqual([3, false]);
-  const notice = assertDefined(page.store.getState().notices.at(-1), 'notice');
+  await page.newRun({ ...threeNodeSetup, seed: 10 });
+  const notice = assertDefined(page.store.getState().notices.at(0), 'notice');
   expect(notice).toMatchObject({ message: { kind: 'runsLetGo' }, action: { kind: 'undo' } });
   page.runNoticeAction(notice.id);
   await pass(0);

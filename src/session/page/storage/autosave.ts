@@ -81,7 +81,7 @@ export class Autosaver {
     this.#page = page;
     this.#dependencies = dependencies;
     this.runs = new SavedRunCollection(dependencies, (runs, undo) =>
-      page.notify('bad', { kind: 'runsLetGo', runs }, { label: { kind: 'undo' }, run: undo }),
+      page.notify('bad', { kind: 'runsLetGo', runs }, { label: { kind: 'undo' }, run: undo }, 'page'),
     );
     dependencies.tabs.subscribe((update) => this.#applyEdit(update));
     const save = (): void => this.#save();

@@ -21,7 +21,7 @@ export function ProgressFooter() {
   };
   const clear = (): void => {
     const undos = [clearCourseProgress(), clearExerciseProgress(), clearPolls()];
-    page.notify('info', words.cleared, { label: words.undo, run: () => undos.forEach((undo) => undo()) });
+    page.notify('info', words.cleared, { label: words.undo, run: () => undos.forEach((undo) => undo()) }, 'page');
   };
   return (
     <div className={styles.foot}>

@@ -54,7 +54,7 @@ function TaskForm({ draft, kinds }: { draft: TaskDraft; kinds: ReactNode }) {
   const reason = typeof need === 'function' ? need(MAX_TASK_START_EVENTS) : need;
   const clear = (): void => {
     const undo = clearTaskDraft(page);
-    if (undo !== null) page.notify('info', words.cleared, { label: words.undo, run: undo });
+    if (undo !== null) page.notify('info', words.cleared, { label: words.undo, run: undo }, 'page');
   };
   const tryTask = (): void => {
     if (link === null) return;

@@ -2,6 +2,7 @@
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { WHOLE_RAFT } from '../../../userCode/sources/wholeRaft.ts';
 import type { PageController } from '../../../session/contract/page.ts';
+import type { Notice, NoticeAction } from '../../../session/contract/pageState.ts';
 import { buildSingleBranchFields } from '../../../session/contract/singleBranch.ts';
 import { writeRunLink } from '../../../session/links/link.ts';
 import { RUN_VERSION, type RunSetup } from '../../../trace/run.ts';
@@ -20,6 +21,7 @@ import { checkCodeInSandbox, myRaftDocument, getEditorRunSync } from './editorSy
 import { triedTaskLink } from '../homework/draftStore.ts';
 import { showOverlayPage } from '../mode.ts';
 import { navigate, navigateNow, revealOpenedRun } from '../navigation.ts';
+import { dismissLatestNoticeWhen } from '../outdatedNotices.ts';
 import { watchForLaterRun } from './chosenRun.ts';
 
 const setupWithCode = (text: string): RunSetup => ({ ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text } } });
@@ -29,6 +31,13 @@ let leaving: Promise<unknown> | null = null;
 
 function hasCode(page: PageController): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
+}
+
+/** Shows a notice about the open document. It outlasts the runs that the editor opens for that document, but not the document. */
+function notifyAboutDocument(page: PageController, tone: Notice['tone'], message: string, undo?: NoticeAction): void {
+  const saved = editorStore.getState().open?.kept;
+  page.notify(tone, message, undo, 'page');
+  dismissLatestNoticeWhen(page, page.first, () => !hasCode(page) || editorStore.getState().open?.kept !== saved);
 }
 
 /**
@@ -92,7 +101,7 @@ export async function copyToMyRaft(page: PageController): Promise<void> {
   await navigate(page, () => openEditor(page));
   if (before === text || before === WHOLE_RAFT) return;
   const { menu, files } = await loadWords('editor');
-  page.notify('info', menu.taken, { label: files.undo, run: () => saved.replace(before, 'version') });
+  notifyAboutDocument(page, 'info', menu.taken, { label: files.undo, run: () => saved.replace(before, 'version') });
 }
 
 /** Returns the URL hash of a link to a new run, in which five nodes run `text`. */
@@ -121,10 +130,11 @@ const MAX_NAME_LENGTH = 60;
 export async function codeFileOpener(page: PageController, file: File): Promise<() => unknown> {
   const { files: words } = await loadWords('editor');
   const name = escapeAndTruncate(file.name, MAX_NAME_LENGTH);
-  if (file.size > MAX_FILE_BYTES) return () => page.notify('bad', words.tooLarge(name, file.size));
+  const showError = (message: string) => () => (hasCode(page) ? notifyAboutDocument(page, 'bad', message) : page.notify('bad', message));
+  if (file.size > MAX_FILE_BYTES) return showError(words.tooLarge(name, file.size));
   const read = await readFileText(file).catch(() => null);
-  if (read === null || read.includes('\0')) return () => page.notify('bad', words.noText(name));
-  if (read.trim() === '') return () => page.notify('bad', words.empty(name));
+  if (read === null || read.includes('\0')) return showError(words.noText(name));
+  if (read.trim() === '') return showError(words.empty(name));
   return () => openFileText(page, name, normalizePastedCode(read));
 }
 
@@ -141,8 +151,8 @@ async function openFileText(page: PageController, name: string, text: string): P
   revealOpenedRun();
   showPanel('code');
   const { files: words } = await loadWords('editor');
-  if (saved.store.getState().text === before) return page.notify('info', words.same(name));
-  return page.notify('good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });
+  if (saved.store.getState().text === before) return notifyAboutDocument(page, 'info', words.same(name));
+  return notifyAboutDocument(page, 'good', words.opened(name), { label: words.undo, run: () => saved.replace(before, 'version') });
 }
 
 /**
@@ -163,5 +173,5 @@ export async function resetSource(page: PageController): Promise<void> {
   if (open === null || text === open.start) return;
   open.kept.replace(open.start, 'reset');
   const { menu, files } = await loadWords('editor');
-  page.notify('good', menu.wasReset, { label: files.undo, run: () => open.kept.replace(text, 'version') });
+  notifyAboutDocument(page, 'good', menu.wasReset, { label: files.undo, run: () => open.kept.replace(text, 'version') });
 }

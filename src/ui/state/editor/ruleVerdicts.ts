@@ -53,7 +53,7 @@ class LiveRuleGrader {
     const regradeIfOutdated = (): void => {
       if (this.#isRunOutdated) void this.#scheduleGrading(DEBOUNCE_MS);
     };
-    page.watchRuns({ beforeSwitch: () => undefined, opened: regradeIfOutdated });
+    page.watchRuns({ opened: regradeIfOutdated });
     screenStore.subscribe(regradeIfOutdated);
     void this.#scheduleGrading(DEBOUNCE_MS);
   }
