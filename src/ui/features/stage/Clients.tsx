@@ -45,8 +45,5 @@ export const UserRequestsMark = memo(
     );
   },
   (before, after) =>
-    before.node === after.node &&
-    before.place === after.place &&
-    before.lines.length === after.lines.length &&
-    before.lines.every((line, i) => line.id === after.lines[i]?.id && line.outcome === after.lines[i]?.outcome),
+    before.node === after.node && before.place === after.place && JSON.stringify(before.lines) === JSON.stringify(after.lines),
 );

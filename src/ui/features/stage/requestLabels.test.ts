@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { makeFrame } from '../../../session/facts/frame.testkit.ts';
 import type { RequestRecord } from '../../../trace/event.ts';
 import { stageWords } from '../../../i18n/en/stageWords.ts';
-import { buildClientRequestLabel, findRecentUserRequests } from './requestLabels.ts';
+import { buildRequestLabels, findRecentUserRequests } from './requestLabels.ts';
 
 const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' }>> = {}): RequestRecord => ({
   id,
@@ -19,11 +19,26 @@ const request = (id: number, is: Partial<Extract<RequestRecord, { op: 'propose' 
 });
 const shown = (requests: RequestRecord[], time = 1000) => findRecentUserRequests(makeFrame([], { requests, time }));
 
-it('shows pending and recently answered requests, at most three per node', () => {
+it('shows pending and recently answered requests', () => {
   const lines = shown([1, 2, 3, 4].map((id) => request(id))).get('S5');
-  expect(lines?.map(({ id }) => id)).toEqual([2, 3, 4]);
+  expect(lines?.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
   expect(shown([request(1, { status: 'ok', resolvedAt: 700 })]).get('S5')).toMatchObject([{ status: 'ok' }]);
   expect(shown([request(1, { status: 'ok', resolvedAt: 699 })]).size).toBe(0);
+});
+
+it.each([
+  ['..', 3, true, 'x = 1, waiting; x = 2, waiting'],
+  ['.....', 3, true, '3 earlier, waiting; x = 4, waiting; x = 5, waiting'],
+  ['.....', 3, false, '3+ earlier, waiting; x = 4, waiting; x = 5, waiting'],
+  ['k....', 3, true, '2 earlier, waiting; x = 4, waiting; x = 5, waiting'],
+  ['k...', 3, true, 'x = 2, waiting; x = 3, waiting; x = 4, waiting'],
+  ['.kkk', 3, true, 'x = 1, waiting; x = 3, got OK; x = 4, got OK'],
+  ['k.', 1, true, 'x = 2, waiting'],
+  ['...', 1, true, '3 requests, waiting'],
+])('accounts for every pending request: %s (k is answered) in %i labels, complete: %s', (statuses, maxLabels, isComplete, expected) => {
+  const requests = statuses.split('').map((status, i) => request(i + 1, status === 'k' ? { status: 'ok', resolvedAt: 900 } : {}));
+  const labels = buildRequestLabels(requests, maxLabels, isComplete, stageWords.request);
+  expect(labels.map(({ command, outcome }) => `${command}, ${outcome}`).join('; ')).toBe(expected);
 });
 
 it('omits the requests of automatic clients', () => {
@@ -47,5 +62,5 @@ it('labels a membership change and a handover without cutting them off', () => {
     { ...request(1), op: 'change', voters: ['S1', 'S4', 'S5'], learners: [] },
     { ...request(2), op: 'transfer', target: 'S3' },
   ];
-  expect(requests.map((each) => buildClientRequestLabel(each, stageWords.request).command)).toEqual(['reconfigure', 'hand to S3']);
+  expect(buildRequestLabels(requests, 3, true, stageWords.request).map(({ command }) => command)).toEqual(['reconfigure', 'hand to S3']);
 });

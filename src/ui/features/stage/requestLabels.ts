@@ -37,7 +37,7 @@ const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
 
 /** Builds the label of one client request in the cluster diagram. */
-export function buildClientRequestLabel(request: RequestRecord, words: CoreUiWords['stage']['request']): UserSentRequestLabel {
+function buildClientRequestLabel(request: RequestRecord, words: CoreUiWords['stage']['request']): UserSentRequestLabel {
   const fullCommand = words.asked(request);
   const command = words.briefly(request) ?? truncateText(fullCommand, MAX_COMMAND_CHARS);
   const outcome = truncateText(
@@ -47,26 +47,41 @@ export function buildClientRequestLabel(request: RequestRecord, words: CoreUiWor
   return { id: request.id, command, fullCommand, outcome, status: request.status };
 }
 
-/** The most requests to show per node. */
-const MAX_REQUESTS_PER_NODE = 3;
+/**
+ * Builds the labels of one node's requests, at most `maxLabels`. The newest get one each. If that would leave out pending
+ * requests, the first label counts those instead.
+ * @param isComplete false if the frame no longer has all of the run's requests
+ */
+export function buildRequestLabels(
+  requests: readonly RequestRecord[],
+  maxLabels: number,
+  isComplete: boolean,
+  words: CoreUiWords['stage']['request'],
+): UserSentRequestLabel[] {
+  const pending = requests.filter(({ status }) => status === 'pending');
+  const newest = requests.slice(-maxLabels);
+  const listed = pending.every((request) => newest.includes(request)) ? newest : newest.slice(1);
+  const labels = listed.map((request) => buildClientRequestLabel(request, words));
+  const [first, ...more] = pending.filter((request) => !listed.includes(request));
+  if (first === undefined) return labels;
+  const command = words.unlisted(more.length + 1, isComplete, labels.length === 0);
+  return [{ ...buildClientRequestLabel(first, words), ...(more.length > 0 && { command, fullCommand: command }) }, ...labels];
+}
+
 const RESOLVED_VISIBLE_MS = 300;
 
 /**
- * Returns the client requests sent by hand that are to be shown at each node, oldest first: up to three that are pending or were
- * resolved in the last 300 virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
+ * Returns the client requests sent by hand that are to be shown at each node, oldest first: those that are pending or were resolved
+ * in the last 300 virtual ms. Requests of automatic clients are left out, because they are shown at those clients.
  */
 export function findRecentUserRequests(frame: Frame): ReadonlyMap<NodeId, readonly RequestRecord[]> {
   const { requests, time } = frame;
   const automaticRequests = autoClientRequestIds(frame.operations);
   const byNode = new Map<NodeId, RequestRecord[]>();
-  for (let i = requests.length - 1; i >= 0; i -= 1) {
-    const request = requests[i];
-    if (request === undefined || automaticRequests.has(request.id)) continue;
+  for (const request of requests) {
+    if (automaticRequests.has(request.id)) continue;
     if (request.resolvedAt !== null && time - request.resolvedAt > RESOLVED_VISIBLE_MS) continue;
-    const newest = byNode.get(request.to) ?? [];
-    if (newest.length >= MAX_REQUESTS_PER_NODE) continue;
-    newest.unshift(request);
-    byNode.set(request.to, newest);
+    byNode.set(request.to, [...(byNode.get(request.to) ?? []), request]);
   }
   return byNode;
 }

@@ -16,7 +16,7 @@ import {
 import { LINK_CUT_CAPTION_SIZE, placeLinkCutCaptions } from '../../viz/labels/cutCaptions.ts';
 import { boxAround, type Box, type Point } from '../../viz/geometry.ts';
 import { nodeAndLabelBoxes, type StageGeometry } from '../../viz/ring.ts';
-import { type UserSentRequestLabel, requestLabelsWidth, buildClientRequestLabel, findRecentUserRequests } from './requestLabels.ts';
+import { type UserSentRequestLabel, requestLabelsWidth, buildRequestLabels, findRecentUserRequests } from './requestLabels.ts';
 
 /**
  * The positions of the labels that come and go in the cluster diagram: simulated clients, captions of cut links, and requests
@@ -63,7 +63,7 @@ export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lin
   const labelsByNode = [...findRecentUserRequests(frame)]
     .map(([node, requests]) => ({
       node,
-      lines: requests.slice(geometry.narrow ? -1 : 0).map((request) => buildClientRequestLabel(request, words)),
+      lines: buildRequestLabels(requests, geometry.narrow ? 1 : 3, frame.requests[0]?.id === 1, words),
     }))
     .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
   const key = JSON.stringify(labelsByNode.map((each) => [each.node, requestLabelsWidth(each.lines), each.lines.length]));
