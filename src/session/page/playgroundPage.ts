@@ -1,6 +1,6 @@
 /**
  * Implements the `Page` interface. It owns the page's store, the playback clock and the clusters, and turns user actions (play,
- * step, seek, open, compare, undo) into requests to the simulation worker.
+ * step, seek, compare, undo) into requests to the simulation worker. `RunOpener` opens its runs.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../raft/types.ts';
@@ -14,7 +14,6 @@ import type { RecordingChange } from '../contract/recording.ts';
 import type { RefusalOrErrorMessage } from '../contract/refusalReason.ts';
 import { canPlaybackAdvance } from '../facts/clusterFacts.ts';
 import { findNextStoryPause } from '../facts/story/storyMoments.ts';
-import { defaultPlaybackSpeed } from '../facts/story/playbackSpeed.ts';
 import type { PageController, RunSwitchListener } from '../contract/page.ts';
 import {
   type AutopilotFaultRate,
@@ -26,18 +25,18 @@ import {
   MAX_PLAYBACK_SPEED,
   MIN_PLAYBACK_SPEED,
 } from '../contract/pageState.ts';
-import { EngineCallCancelledError, errorToFailure, EngineRefusedError } from './channel/engineClient.ts';
+import { EngineCallCancelledError, EngineRefusedError } from './channel/engineClient.ts';
 import { SlowEngineCallTracker } from './channel/slowEngineCallTracker.ts';
 import { LatestOnlyQueue } from './channel/latestOnlyQueue.ts';
 import { PrimaryCluster, type PrimaryClusterDelegate } from './primaryCluster.ts';
 import { ClusterComparisonController } from './compare/clusterComparisonController.ts';
-import { ChangedSettingsRerunTracker } from './compare/changedSettingsRerunTracker.ts';
 import { initialClusterState } from './initialRun.ts';
-import { changePendingOperationCount, runAsOpeningRun, runAsPendingOperation } from './busy.ts';
+import { changePendingOperationCount, runAsPendingOperation } from './busy.ts';
 import type { AnimationFrameLoop } from './animationFrameLoop.ts';
 import { NoticeManager } from './pageNotices.ts';
 import { AutopilotController } from './autopilotController.ts';
 import { PlaybackController } from './playbackController.ts';
+import { RunOpener } from './runOpener.ts';
 import { UndoManager } from './undo.ts';
 
 /** Real-time budget for each engine call during a long fast-forward. Other requests can be served between two such calls. */
@@ -66,10 +65,9 @@ class PlaygroundPage implements PageController {
   readonly #comparison: ClusterComparisonController;
   readonly #autopilot: AutopilotController;
   readonly #undo = new UndoManager(this);
-  readonly #watchers: RunSwitchListener[] = [this.#undo];
+  readonly #runs: RunOpener;
   readonly #notices = new NoticeManager(this.store);
   readonly #longCalls = new SlowEngineCallTracker(this.store);
-  readonly #reruns = new ChangedSettingsRerunTracker();
   /** While a seek is in progress, only the most recently requested one waits for its turn. */
   readonly #seeks = new LatestOnlyQueue<EngineUpdateRequest, boolean>((request) => this.#sendAndShow(request));
   /** The most recent `advance` request to the engine. */
@@ -113,12 +111,19 @@ class PlaygroundPage implements PageController {
       beforeRunReplaced: () => {
         // Before the first run, any notices are about the attempt to open it, so keep them.
         if (this.store.getState().phase === 'boot') return;
-        for (const watcher of this.#watchers) watcher.beforeSwitch?.();
+        this.#runs.announceSwitch();
         this.endComparison();
         this.#autopilot.setPace(null);
         this.#notices.removeAllAboutRun();
       },
       afterUpdate: async (request, before, update) => this.#comparison.second?.syncAfter(request, before, update),
+    });
+    this.#runs = new RunOpener(this, {
+      cluster: this.first,
+      undo: this.#undo,
+      runAndReport: (work, document) => this.#runAndReport(work, document),
+      setClock: (time) => this.clock.jump(time),
+      dropSeeks: () => this.#seeks.clear(),
     });
     this.#comparison = new ClusterComparisonController(this, () => this.first.startCompatibleEngine(), this.#longCalls.onLongCall);
     this.#autopilot = new AutopilotController(this);
@@ -230,23 +235,11 @@ class PlaygroundPage implements PageController {
   }
 
   newRun(setup: RunSetup): Promise<boolean> {
-    return runAsOpeningRun(this.store, async () => {
-      this.pause();
-      if (this.first.isUnresponsive) this.#replaceEngine();
-      const opened = await this.#sendAndShow({ op: 'open', setup });
-      if (opened) this.#afterRunOpened();
-      return opened;
-    });
+    return this.#runs.newRun(setup);
   }
 
   openScenario(text: string, fileName: string): Promise<boolean> {
-    return runAsOpeningRun(this.store, async () => {
-      this.pause();
-      if (this.first.isUnresponsive) await this.restartEngine();
-      const opened = await this.#sendAndShow({ op: 'scenario', text }, fileName);
-      if (opened) this.#afterRunOpened();
-      return opened;
-    });
+    return this.#runs.openScenario(text, fileName);
   }
 
   toSavedRun(): SavedRun | null {
@@ -254,44 +247,19 @@ class PlaygroundPage implements PageController {
   }
 
   watchRuns(watcher: RunSwitchListener): void {
-    this.#watchers.push(watcher);
+    this.#runs.watch(watcher);
   }
 
   openSavedRun(run: SavedRun): Promise<RefusalOrErrorMessage | null> {
-    return runAsOpeningRun(this.store, () => this.#replaceRun(() => this.first.reopen(run), true));
+    return this.#runs.openSavedRun(run);
   }
 
   record(change: RecordingChange): Promise<RefusalOrErrorMessage | null> {
-    return this.#replaceRun(() => this.first.sendRequest({ op: 'record', change }), change.kind === 'start');
-  }
-
-  async #replaceRun(send: () => Promise<unknown>, isOtherRun: boolean): Promise<RefusalOrErrorMessage | null> {
-    this.pause();
-    if (this.first.isUnresponsive) await this.restartEngine();
-    try {
-      await runAsPendingOperation(this.store, send);
-    } catch (error) {
-      return errorToFailure(error);
-    }
-    this.clock.jump(this.#time);
-    if (isOtherRun) this.#afterRunOpened();
-    return null;
+    return this.#runs.record(change);
   }
 
   rerun(change: ComparisonSetupChange, title: string | null): Promise<boolean> {
-    return runAsOpeningRun(this.store, async () => {
-      this.pause();
-      if (this.first.isUnresponsive) await this.restartEngine();
-      const { story } = this.first.store.getState();
-      const opened = await this.#runAndReport(async () => {
-        await this.first.sendRequest(this.#reruns.buildRequest(await this.first.engine.playedRun(), change, title));
-        this.#reruns.recordResult(await this.first.engine.playedRun());
-      });
-      if (!opened) return false;
-      this.first.store.setState({ selection: null, story: story === null ? null : { ...story, changed: true } });
-      this.#notifyRunOpened();
-      return true;
-    });
+    return this.#runs.rerun(change, title);
   }
 
   code(): Promise<UserCodeControls> {
@@ -310,14 +278,8 @@ class PlaygroundPage implements PageController {
     this.first.keepWaiting();
   }
 
-  async restartEngine(): Promise<void> {
-    const run = this.toSavedRun();
-    if (run === null) return;
-    this.pause();
-    this.#replaceEngine();
-    if (!(await this.#undo.withoutRecording(() => this.#runAndReport(() => this.first.reopen(run))))) return;
-    this.#notifyRunOpened();
-    this.notify('good', { kind: 'freshEngine' });
+  restartEngine(): Promise<void> {
+    return this.#runs.restartEngine();
   }
 
   async compare(change: ComparisonSetupChange): Promise<boolean> {
@@ -380,33 +342,16 @@ class PlaygroundPage implements PageController {
     return this.first.store.getState().frame.time;
   }
 
-  /** Resets selection and speed after opening a run that isn't derived from the previous one. */
-  #afterRunOpened(): void {
-    this.#reruns.reset();
-    this.first.select(null);
-    const { story, setup } = this.first.store.getState();
-    this.setSpeed(story?.speed ?? defaultPlaybackSpeed(setup));
-    this.store.setState({ phase: 'ready' });
-    this.#notifyRunOpened();
-  }
-
-  #notifyRunOpened(): void {
-    for (const watcher of this.#watchers) watcher.opened?.();
-  }
-
   #seek(request: EngineUpdateRequest): void {
     this.pause();
     this.#seeks.submit(request);
   }
 
-  /**
-   * Sends a request and shows the result. If it is refused, notifies the user, naming `document` if one is given. Returns whether
-   * it succeeded.
-   */
-  #sendAndShow(request: EngineUpdateRequest, document: string | null = null): Promise<boolean> {
-    return this.#runAndReport(() => this.first.sendRequest(request), document);
+  #sendAndShow(request: EngineUpdateRequest): Promise<boolean> {
+    return this.#runAndReport(() => this.first.sendRequest(request));
   }
 
+  /** Runs `work` and returns whether it succeeded. If the engine refuses it, notifies the user, naming `document` if one is given. */
   #runAndReport(work: () => Promise<unknown>, document: string | null = null): Promise<boolean> {
     return runAsPendingOperation(this.store, async () => {
       try {
@@ -465,12 +410,5 @@ class PlaygroundPage implements PageController {
   #canPlay(): boolean {
     const { second } = this.store.getState();
     return canPlaybackAdvance(this.first.store.getState()) || (second !== null && canPlaybackAdvance(second.store.getState()));
-  }
-
-  /** Terminates the engine, whatever it is doing, and starts a new one without a run. */
-  #replaceEngine(): void {
-    this.endComparison();
-    this.#seeks.clear();
-    this.first.replaceEngine();
   }
 }
