@@ -67,6 +67,27 @@ it('downloads, opens, resets and restores the code from the file menu', async ()
   expect([readCode(), screen.queryByRole('dialog')]).toEqual([edited, null]);
 });
 
+it('undoes a reset with Ctrl Z although the focus is on the menu, but only as the next thing that the user does', async () => {
+  const { page } = await openEditorAt();
+  await editCode('§5.1', '§5.1, edited');
+  const edited = readCode();
+  const undoInRun = vi.spyOn(page, 'undo').mockReturnValue();
+  await chooseFromFileMenu('Reset');
+  await user.keyboard('{Control>}z{/Control}');
+  await settle();
+  expect([readCode(), editorStore.getState().text, undoInRun.mock.calls]).toEqual([edited, edited, []]);
+  expect(page.store.getState().notices).toEqual([]);
+
+  for (const somethingElse of [() => user.click(document.body), () => user.keyboard(']')]) {
+    await editCode('', '// Mine.\n');
+    await chooseFromFileMenu('Reset');
+    await somethingElse();
+    await user.keyboard('{Control>}z{/Control}');
+    expect(readCode()).toBe(WHOLE_RAFT);
+  }
+  expect(undoInRun).toHaveBeenCalledTimes(2);
+});
+
 it('in an exercise, keeps a notice about the code while the verdict opens its run, and until the user leaves the document', async () => {
   standInForJobs();
   const { page } = await openViewTab();
@@ -79,10 +100,11 @@ it('in an exercise, keeps a notice about the code while the verdict opens its ru
   page.watchRuns({ opened: runOpened });
 
   await openFile('');
+  expect(messages()).toEqual([editorWords.files.empty('mine.js')]);
   await openFile('export function quorumSize(n) {\n  return 1;\n}\n');
   expect(runOpened).toHaveBeenCalled();
-  expect(messages()).toEqual([editorWords.files.empty('mine.js'), 'mine.js is in the editor now.']);
-  page.runNoticeAction(notices()[1]?.id ?? 0);
+  expect(messages()).toEqual(['mine.js is in the editor now.']);
+  page.runNoticeAction(notices()[0]?.id ?? 0);
   expect(editorStore.getState().text).toBe(start);
 
   await openFile(`${start}// Mine.\n`);

@@ -2,7 +2,7 @@
  * Wraps CodeMirror in a React component that can annotate lines with highlights, inline values and notes. The component knows
  * nothing about runs.
  */
-import { isolateHistory } from '@codemirror/commands';
+import { isolateHistory, undo } from '@codemirror/commands';
 import { EditorState, StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type Ref, useEffectEvent, useImperativeHandle, useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -33,6 +33,8 @@ export interface EditorHandle {
   insert(text: string): void;
   /** Returns whether a labelled fold hides the line. */
   isHidden(line: number): boolean;
+  /** Focuses the editor, and undoes the latest change to its text. */
+  undo(): void;
   hasFocus(): boolean;
   cursorLine(): number;
 }
@@ -256,6 +258,10 @@ function createEditorHandle(view: EditorView): EditorHandle {
       }),
     insert: (text) => view.dispatch(view.state.replaceSelection(text), { scrollIntoView: true, userEvent: 'input.type' }),
     isHidden: (number) => isInLabelledFold(view.state, lineOf(number).from),
+    undo() {
+      view.focus();
+      undo(view);
+    },
     hasFocus: () => view.hasFocus,
     cursorLine: () => view.state.doc.lineAt(view.state.selection.main.head).number,
   };

@@ -16,6 +16,7 @@ import { EditorNotices, seekToHandlerEvent, HandlerCallNavigationBar } from './C
 import styles from './UserCodeEditor.module.css';
 import { handlerOutcomeOf, executedLineRangeAround } from './tracedLines.ts';
 import { type EditorAnnotations, useEditorAnnotations } from './useEditorAnnotations.tsx';
+import { useUndoOfReplacedCode } from './useUndoOfReplacedCode.ts';
 import { shortcutKey } from '../../state/keyboard.ts';
 
 /** In code with at least this many lines, functions that didn't run are folded. */
@@ -50,6 +51,7 @@ export function AnnotatedEditor({ shown, onEditor, children, ...props }: Annotat
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   const { run, traced, marks, generalNote } = shown;
   const stepped = useCodeKeys(editor, shown);
+  useUndoOfReplacedCode(editor, open?.kept);
   useEffect(() => onEditor?.(editor), [editor, onEditor]);
   useEffect(() => {
     if (goal === null || editor === null) return;

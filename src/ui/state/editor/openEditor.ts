@@ -33,11 +33,14 @@ function hasCode(page: PageController): boolean {
   return page.first.store.getState().setup.cluster.code !== undefined;
 }
 
-/** Shows a notice about the open document. It outlasts the runs that the editor opens for that document, but not the document. */
+/** Shows a notice about the editor's text. It outlasts the runs that the editor opens, but not an edit or a change of document. */
 function notifyAboutDocument(page: PageController, tone: Notice['tone'], message: string, undo?: NoticeAction): void {
-  const saved = editorStore.getState().open?.kept;
+  const before = editorStore.getState();
   page.notify(tone, message, undo, 'page');
-  dismissLatestNoticeWhen(page, page.first, () => !hasCode(page) || editorStore.getState().open?.kept !== saved);
+  dismissLatestNoticeWhen(page, page.first, () => {
+    const { open, text } = editorStore.getState();
+    return !hasCode(page) || open?.kept !== before.open?.kept || text !== before.text;
+  });
 }
 
 /**
