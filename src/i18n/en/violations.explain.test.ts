@@ -70,12 +70,12 @@ test('dictsDiffer', () => {
 test('otherEffect', () => {
   expect(
     sentenceOf({ kind: 'otherEffect', node: 'S1', index: 4, key: 'l', has: ['a', 'b'], wanted: { length: 1, last: 'a' } }),
-  ).toMatchInlineSnapshot(`"S1 has applied up to entry 4, so the key l should hold a. It holds a, b."`);
+  ).toMatchInlineSnapshot(`"S1 has applied up to entry 4, so the key “l” should hold a. It holds a, b."`);
 });
 
 test('effectTwice', () => {
   expect(sentenceOf({ kind: 'effectTwice', node: 'S1', index: 4, key: 'l', has: ['a', 'a'] })).toMatchInlineSnapshot(
-    `"The command in entry 4 arrived twice, and S1 applied it twice: the key l now holds a, a."`,
+    `"The command in entry 4 arrived twice, and S1 applied it twice: the key “l” now holds a, a."`,
   );
 });
 
@@ -115,7 +115,7 @@ it.each([
   ['truncates-always', 'S2’s commitIndex is 2, but its log ends with entry 1.'],
   ['writes-term-and-vote-apart', 'S3 voted for S1 in term 1, but its disk now records a vote for S2 in that term.'],
   ['keeps-members-after-snapshot', 'S3 uses the voters S1, S2, S3 from the start of the run, but should use S1, S2, S3, S4 from entry 2.'],
-  ['keeps-old-keys', 'S3 loaded its snapshot up to entry 3, but its data differs from the snapshot in the key x.'],
+  ['keeps-old-keys', 'S3 loaded its snapshot up to entry 3, but its data differs from the snapshot in the key “x”.'],
   ['reads-before-no-op', 'A read of x from S2 (request 2) returned no value, but should have returned “1”.'],
 ])('%s: %s', (bug, sentence) => {
   expect(knownBugScenarios.filter(({ id }) => id === bug).flatMap(explainViolationsOf)).toContain(sentence);

@@ -283,9 +283,9 @@ export function explainInvariantViolation(of: ViolationDetail): RichText {
     case 'dictsDiffer':
       return say`${node(of.node)} and ${node(of.other)} have applied the same entries, up to ${of.lastApplied}. But ${describeFirstDifference(of.dict, of.otherDict, of.node, of.other)}`;
     case 'otherEffect':
-      return say`${node(of.node)} has applied up to ${entry(of.index)}, so the key ${of.key} should hold ${wanted(of.wanted)}. It holds ${held(of.has)}.`;
+      return say`${node(of.node)} has applied up to ${entry(of.index)}, so the key “${of.key}” should hold ${wanted(of.wanted)}. It holds ${held(of.has)}.`;
     case 'effectTwice':
-      return say`The command in ${entry(of.index)} arrived twice, and ${node(of.node)} applied it twice: the key ${of.key} now holds ${held(of.has)}.`;
+      return say`The command in ${entry(of.index)} arrived twice, and ${node(of.node)} applied it twice: the key “${of.key}” now holds ${held(of.has)}.`;
     case 'snapshotHoldsOther':
       return say`${node(of.node)}’s snapshot up to ${entry(of.index)} doesn’t match the committed entries.`;
     case 'electedWithoutQuorum':
@@ -354,7 +354,7 @@ function explainStateViolation(of: ViolationDetail): RichText {
     case 'goesByOther':
       return say`${node(of.node)} uses the voters ${members(of.goesBy.config)} from ${configOrigin(of.goesBy.index)}, but should use ${members(of.latest.config)} from ${configOrigin(of.latest.index)}.`;
     case 'restoredOther':
-      return say`${node(of.node)} loaded its snapshot up to ${entry(of.index)}, but its data differs from the snapshot in the key ${of.key}.`;
+      return say`${node(of.node)} loaded its snapshot up to ${entry(of.index)}, but its data differs from the snapshot in the key “${of.key}”.`;
     case 'noOrder':
       return explainWrongRead(of) ?? describeViolationExactly(of);
     default:
