@@ -5,6 +5,8 @@
  * on that mailing list (10 July 2015), and `hashicorp/raft` marks rules that apply only with the `hashicorpTimers` option.
  * `our own rule` marks those that neither publication states.
  */
+import type { Rules } from './rules.ts';
+
 export interface RuleDescription {
   readonly section: string;
   readonly sentence: string;
@@ -261,3 +263,11 @@ export const ruleDescriptions = {
  * replaceable function in `Rules`.
  */
 export type RuleId = keyof typeof ruleDescriptions;
+
+/**
+ * Maps a Raft rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep
+ * their name.
+ */
+export function documentedRuleId(rule: keyof Rules): RuleId {
+  return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
+}

@@ -4,6 +4,7 @@
  */
 import type { CounterexampleExportTexts } from '../../session/driving/counterexampleExport.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
+import { findKnownBug } from '../../bugs/zoo.ts';
 import {
   type NonConvergenceReason,
   type DivergenceFromPaper,
@@ -18,6 +19,7 @@ import {
   type ComparedOutputField,
 } from '../../fuzzer/fuzzTypes.ts';
 import type { NoteKind } from '../../raft/notes.ts';
+import { documentedRuleId, ruleDescriptions } from '../../raft/ruleDescriptions.ts';
 import { mostImportantNote, pickEventSummaryNote } from '../../trace/noteRanking.ts';
 import {
   plainText,
@@ -158,18 +160,30 @@ const notesByDivergence: Partial<Record<ComparedOutputField, readonly NoteKind[]
   lastIndex: ['appended', 'truncated', 'snapshotInstalled'],
   commitIndex: ['commitAdvanced'],
   writes: ['electionStarted', 'voteGranted'],
+  sends: ['readStarted'],
 };
+
+/** States the rule that the run's only bug changes, if the divergence says no more than that the node's output differs. */
+function changedRule({ cluster }: FuzzCounterexample['run'], { aspect }: DivergenceFromPaper): string {
+  const bug = cluster.bugs.length === 1 && cluster.code === undefined ? findKnownBug(cluster.bugs[0] ?? '') : null;
+  if (bug === null || (aspect !== 'sends' && aspect !== 'replies')) return '';
+  return ` The rule: ${ruleDescriptions[documentedRuleId(bug.rule)].sentence}`;
+}
 
 /** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
 function moment(
-  { harm, event: last }: FuzzCounterexample,
+  { harm, run, event: last }: FuzzCounterexample,
   { event, divergence }: CounterexampleKeyEvent,
 ): { readonly title: RichText; readonly detail: RichText } {
   const related = event.notes.filter(({ what }) => divergence && notesByDivergence[divergence.aspect]?.includes(what));
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = mostImportantNote(related) ?? (event.kind === 'command' ? pickEventSummaryNote(event) : null);
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
-  if (divergence !== null) return { title, detail: divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence) };
+  if (divergence !== null)
+    return {
+      title,
+      detail: say`${divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence)}${changedRule(run, divergence)}`,
+    };
   return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };
 }
 

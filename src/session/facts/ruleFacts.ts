@@ -2,12 +2,11 @@
 // currently applies.
 
 import { type KnownRaftBug, bugZoo } from '../../bugs/zoo.ts';
-import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
+import { documentedRuleId, ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { exampleScenariosByRule } from '../../scenarios/ruleExamples.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { isStaleLeader } from './clusterFacts.ts';
-import { documentedRuleId } from './why/ruleCallChecks.ts';
 
 // The rules of Figure 2 of the Raft paper, grouped into its boxes.
 

@@ -21,6 +21,7 @@ const cases: readonly [bug: string, text: RegExp][] = [
   ['forgets-its-vote', /(S\d) saves term 1 with no vote\. By the correct rules, it should save term 1 with a vote for \1/],
   ['writes-term-and-vote-apart', /^(S\d) saved a second vote.*\| \1 saves/],
   ['returns-with-empty-disk', /starts again.*currentTerm is now 0/],
+  ['reads-before-no-op', /\| S\d takes a .*read.* The rule: A leader answers reads only when it has committed an entry from its own term/],
   ['keeps-conflicts', /\| S\d appends/],
   ['keeps-timer-on-grant', /\| S\d votes for/],
   ['leaving-leader-counts-itself', /\| S\d commits.*commitIndex is now/],

@@ -1,6 +1,8 @@
 // Assembles the answer to a "Why?" question, and adds the caveats that follow from the run's disks, slow nodes and bugs.
 
 import { ruleOverridesByBug } from '../../../bugs/registry.ts';
+import { documentedRuleId } from '../../../raft/ruleDescriptions.ts';
+import type { Rules } from '../../../raft/rules.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { violationAtPlayhead } from '../brokenInvariants.ts';
@@ -15,7 +17,7 @@ export function makeExplanation(
   chain: readonly CauseChainStep[] = [],
   remarks: readonly ExplanationRemark[] = [],
 ): Explanation {
-  const caveats = [...blockedDiskRemarks(frame, about), ...stallRemarks(frame, about), ...changedRuleRemarks(frame, about, checks)];
+  const caveats = [...blockedDiskRemarks(frame, about), ...stallRemarks(frame, about), ...bugRemarks(frame, about, checks)];
   return {
     about,
     checks,
@@ -42,14 +44,24 @@ function stallRemarks(frame: Frame, about: WhyQuestion): ExplanationRemark[] {
 }
 
 /** A dry run needs no such remark, because it shows the results of both the bug and the paper's rule. */
-function changedRuleRemarks(frame: Frame, about: WhyQuestion, checks: readonly ExplanationEvidenceLine[]): ExplanationRemark[] {
-  if ('dryRun' in about || frame.hidesConclusions) return [];
-  const bugs = frame.nodes.flatMap((node) => node.bugs ?? frame.bugs ?? []);
-  if (bugs.length === 0) return [];
-  const changed = Object.entries(ruleOverridesByBug).flatMap(([bug, overrides]) => (bugs.includes(bug) ? Object.keys(overrides) : []));
+function bugRemarks(frame: Frame, about: WhyQuestion, checks: readonly ExplanationEvidenceLine[]): ExplanationRemark[] {
+  if ('dryRun' in about) return [];
   const listed = checks.flatMap((check) => ('rule' in check ? (check.rule === 'commits' ? ['mayCommit', 'quorumSize'] : check.rule) : []));
-  if (listed.some((rule) => changed.includes(rule))) return [{ kind: 'changedRule' }];
-  return violationAtPlayhead({ frame }) === null ? [] : [{ kind: 'otherChangedRule', bugs: [...new Set(bugs)] }];
+  return changedRuleRemarks(revealedBugs(frame), listed, violationAtPlayhead({ frame }) !== null);
+}
+
+/** Returns the bugs that any node has, or none while the user is meant to find them. */
+export function revealedBugs(frame: Frame): string[] {
+  return frame.hidesConclusions ? [] : [...new Set(frame.nodes.flatMap((node) => node.bugs ?? frame.bugs ?? []))];
+}
+
+/** Says that one of `bugs` changes a `listed` rule or, in an answer about a violation, that they change other rules. */
+export function changedRuleRemarks(bugs: readonly string[], listed: readonly string[], isViolation: boolean): ExplanationRemark[] {
+  const changed = Object.entries(ruleOverridesByBug).flatMap(([bug, overrides]) =>
+    bugs.includes(bug) ? (Object.keys(overrides) as (keyof Rules)[]).map(documentedRuleId) : [],
+  );
+  if (changed.some((rule) => listed.includes(rule))) return [{ kind: 'changedRule' }];
+  return isViolation && bugs.length > 0 ? [{ kind: 'otherChangedRule', bugs }] : [];
 }
 
 /** Names the full and held disks that an answer depends on. */

@@ -5,7 +5,7 @@
 import type { RecordedRuleCall } from '../../../raft/dryRun.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleDescriptions.ts';
+import { documentedRuleId, type RuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import { findEventDecisionNote } from '../findEvents.ts';
@@ -121,14 +121,6 @@ export function ruleCallToEvidence(
 
 function toJson(answer: unknown): string {
   return JSON.stringify(answer instanceof Map ? [...answer] : answer);
-}
-
-/**
- * Maps a Raft rule function to the id under which it is documented. Two functions share the id `persistsFirst`; all others keep
- * their name.
- */
-export function documentedRuleId(rule: keyof Rules): RuleId {
-  return rule === 'hardStateWrites' || rule === 'recover' ? 'persistsFirst' : rule;
 }
 
 /** Builds a comparison such as `3 ≥ 3` or `0 ms < 150 ms`. */

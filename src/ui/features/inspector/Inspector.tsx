@@ -9,10 +9,12 @@ import { storedEntryAt, entryCommitStatus, isLinkCut, settingsOfLink } from '../
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { predictClientReply, requestsWaitingForEntry } from '../../../session/facts/requestAttempts.ts';
 import { explainEvent } from '../../../session/facts/why/causeChain.ts';
+import { changedRuleRemarks, revealedBugs } from '../../../session/facts/why/makeExplanation.ts';
 import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/whyEntry.ts';
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
+import { decidingRuleOf } from '../../../trace/noteRanking.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useShowsEverything } from '../../state/frameParts.ts';
@@ -240,7 +242,12 @@ function SaveCausesButton({ id }: { id: EventId }) {
 function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const words = useInspectionWords();
   const events = useClusterState((state) => state.events);
-  const why = useMemo(() => explainEvent(events, event), [events, event]);
+  const bugs = useClusterState(({ frame }) => revealedBugs(frame), 'shallow');
+  const isViolation = useClusterState(({ frame }) => frame.invariants.some(({ violation }) => violation?.event === event.id));
+  const why = useMemo(
+    () => ({ ...explainEvent(events, event), remarks: changedRuleRemarks(bugs, [decidingRuleOf(event) ?? ''], isViolation) }),
+    [events, event, bugs, isViolation],
+  );
   return (
     <>
       <InspectorHeader kicker={kicker} title={<RichTextView text={words.happened(event)} />} />
