@@ -7,7 +7,7 @@ import { faultInjectionWords, invariantWords, knownBugWords } from './faultWords
 import { playbackWords } from './transportWords.ts';
 import { logMatrixWords } from './logWords.ts';
 import { keyValuePanelWords, printedHandoutWords, frameWords, suggestedActionWords } from './sidePanelWords.ts';
-import { describeEventBriefly, listEventSideEffects, describeEvent, describeRuleDecision } from './events/describeEvent.ts';
+import { describeEventBriefly, describeEvent } from './events/describeEvent.ts';
 import { stageMenuWords } from './stageMenuWords.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolationInRun } from './violations.ts';
@@ -16,18 +16,15 @@ import { timelineLegendWords } from './timelineLegendWords.ts';
 import { membershipActionWords } from './membershipActionWords.ts';
 
 /**
- * The UI text that is loaded after the first render. `happened` describes an event in full and `briefly` in short, `followed`
- * lists the event's side effects, and `ruled` gives one Raft rule's decision in the event. `breach` explains a violation, and
- * `frame` holds the labels of the frame's parts that the first screen doesn't have.
+ * The UI text that is loaded after the first render. `happened` describes an event in full and `briefly` in short. `breach`
+ * explains a violation, and `frame` holds the labels of the frame's parts that the first screen doesn't have.
  */
 export const afterFirstRenderWords = {
   logs: logMatrixWords,
   briefly: describeEventBriefly,
   dict: keyValuePanelWords,
-  followed: listEventSideEffects,
   handout: printedHandoutWords,
   happened: describeEvent,
-  ruled: describeRuleDecision,
   memberActions: membershipActionWords,
   stageMenus: stageMenuWords,
   timeline: timelineWords,

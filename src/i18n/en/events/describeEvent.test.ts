@@ -17,7 +17,8 @@ import {
 } from '../../../trace/event.testkit.ts';
 import { plainText } from '../../text.ts';
 import { formatPaperCitation, formatPaperCitations } from '../citations.ts';
-import { describeEventBriefly, listEventSideEffects, describeEvent } from './describeEvent.ts';
+import { describeEventBriefly, describeEvent } from './describeEvent.ts';
+import { listEventSideEffects } from './eventEffects.ts';
 
 const told = (event: TraceEvent): string => plainText(describeEvent(event));
 const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(event));

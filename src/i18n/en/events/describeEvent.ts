@@ -3,8 +3,7 @@
  *
  * An event can carry several notes, each of which records one decision of a node. For example, one AppendEntries can make a node
  * step down, delete entries and append others. `describeEvent` describes only the note that matters most to the user, which
- * `pickEventSummaryNote` selects. `listEventSideEffects` describes the remaining notes in the order in which they happened. An event without
- * notes is described by its kind.
+ * `pickEventSummaryNote` selects. eventEffects.ts describes the remaining notes. An event without notes is described by its kind.
  *
  * Every kind of note has a sentence builder. Those for elections are in electionNotes.ts, those for logs, snapshots and requests
  * are in logNotes.ts, and the rest are here.
@@ -16,7 +15,7 @@ import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { AutoClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
-import { ruleFiredByNote, pickEventSummaryNote, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { pickEventSummaryNote } from '../../../trace/noteRanking.ts';
 import { isClientRequestCommand } from '../../../trace/request.ts';
 import { type RichTextTemplateArgument, say, type RichText } from '../../text.ts';
 import { formatClientRequestShort } from '../requestLabels.ts';
@@ -129,16 +128,6 @@ function source(index: LogIndex): RichTextTemplateArgument {
   return index === 0 ? 'it started with' : say`from ${entry(index)}`;
 }
 
-/**
- * The description of one effect of an event, with the rule that decided it and the numbers compared. Both are null where they
- * don't apply.
- */
-export interface EventSideEffect {
-  readonly text: RichText;
-  readonly rule: RuleId | null;
-  readonly numbers: string | null;
-}
-
 const noteSentences: NoteSentenceTable<keyof NoteValuesByKind> = {
   ...electionSentences,
   ...replicationSentences,
@@ -158,39 +147,8 @@ export function describeEventBriefly(event: TraceEvent): RichText {
   return withOwner(buildEventSentence(event).brief, event);
 }
 
-/** Returns the rule behind an event's main decision, and the numbers that the rule compared. */
-export function mainRuleDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'rule' | 'numbers'> {
-  return { rule: decidingRuleOf(event), numbers: buildEventSentence(event).numbers };
-}
-
-/** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
-export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSideEffect | null {
-  const note = event.notes.find((each) => ruleFiredByNote(each) === rule);
-  if (note === undefined) return null;
-  // A completed write matters because of what was waiting for it, and only the event's sentence says that.
-  const { full, numbers } = note.what === 'durable' ? buildEventSentence(event) : describeNote(event, note);
-  return { text: withOwner(full, event), rule, numbers };
-}
-
-/**
- * Lists the effects of an event that `describeEvent` leaves out: the other decisions recorded in it (`Note`s) in order, then the
- * messages that were lost as they were sent.
- */
-export function listEventSideEffects(event: TraceEvent): readonly EventSideEffect[] {
-  const top = pickEventSummaryNote(event);
-  const rest = event.notes.filter((note) => note !== top);
-  const gone = event.sent.filter(({ lost }) => lost !== null);
-  return [
-    ...rest.map((note) => {
-      const { full, numbers } = describeNote(event, note);
-      return { text: withOwner(full, event), rule: note.rule, numbers };
-    }),
-    ...gone.map((envelope) => ({ text: describeLostMessage(envelope).full, rule: null, numbers: null })),
-  ];
-}
-
 /** Makes every reference to a log entry point to the copy on the event's node. */
-function withOwner(text: RichText, { node: of }: TraceEvent): RichText {
+export function withOwner(text: RichText, { node: of }: TraceEvent): RichText {
   if (of === null) return text;
   return text.map((part) => (typeof part === 'object' && 'entry' in part.names ? { ...part, names: { ...part.names, of } } : part));
 }
@@ -202,7 +160,7 @@ export function describeNote(event: TraceEvent, note: Note): EventSentence {
   return buildSentence(note.values, { event, rule: note.rule, who: eventNodeName(event) });
 }
 
-function buildEventSentence(event: TraceEvent): EventSentence {
+export function buildEventSentence(event: TraceEvent): EventSentence {
   const { kind, error, message } = event;
   const who = eventNodeName(event);
   if (error !== null) {
@@ -273,7 +231,7 @@ function describeVisibleEffect({ sent, persist }: TraceEvent, subject: string): 
   return persist.length > 0 ? `${subject} writes to its disk` : null;
 }
 
-function describeLostMessage(envelope: Envelope): EventSentence {
+export function describeLostMessage(envelope: Envelope): EventSentence {
   return sentenceWithReason(say`${messageWithRoute(envelope)} is lost`, messageLossReason(envelope));
 }
 

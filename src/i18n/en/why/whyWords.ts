@@ -22,13 +22,8 @@ import type {
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
-import {
-  describeEventBriefly,
-  mainRuleDecisionOf,
-  listEventSideEffects,
-  describeEvent,
-  type EventSideEffect,
-} from '../events/describeEvent.ts';
+import { describeEventBriefly, describeEvent } from '../events/describeEvent.ts';
+import { type EventSideEffect, listEventSideEffects, mainRuleDecisionOf } from '../events/eventEffects.ts';
 import { messageNoun, messageWithSender } from '../messageWords.ts';
 import {
   pluralize,

@@ -24,7 +24,7 @@ import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
-import { translateToPageLanguage, useAllWords, useLazyDialogWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useAllWords, useInspectionWords, useLazyDialogWords } from '../../state/language.tsx';
 import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
@@ -70,12 +70,12 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
   const page = usePage();
   const cluster = useCluster();
   const words = useLazyDialogWords().figure2;
-  const { ruled } = useAllWords();
+  const { ruleDecision } = useInspectionWords();
   const events = useClusterState((state) => state.events);
   const timed = useClusterState((state) => timelineAxisOf(state) === 'time');
   const eventCount = useClusterState(({ frame }) => frame.eventCount);
   const event = eventAt(events, id);
-  const result = event === null ? null : ruled(event, rule);
+  const result = event === null ? null : ruleDecision(event, rule);
   // If the cursor is past this decision, "previous" goes to this decision itself.
   const before = id < eventCount ? id : (events.findLast((each) => each.id < id && didRuleAffectEvent(each, rule))?.id ?? null);
   const after = events.find((each) => each.id > eventCount && didRuleAffectEvent(each, rule))?.id ?? null;

@@ -7,7 +7,7 @@ import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts'
 import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
-import type { EventSideEffect } from '../../../i18n/en/events/describeEvent.ts';
+import type { EventSideEffect } from '../../../i18n/en/events/eventEffects.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
