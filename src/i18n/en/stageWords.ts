@@ -338,7 +338,7 @@ export const stageWords = {
     briefly: (request: RequestRecord) =>
       request.op === 'change' ? 'reconfigure' : request.op === 'transfer' ? `hand to ${truncateText(request.target, 5)}` : null,
     outcome,
-    /** Counts pending requests that have no label. `isComplete` is false if there may be more, and `isAlone` if none has a label. */
+    /** Counts unanswered requests that have no label. `isComplete` is false if there may be more, and `isAlone` if none has a label. */
     unlisted: (count: number, isComplete: boolean, isAlone: boolean) =>
       `${count}${isComplete ? '' : '+'} ${isAlone ? 'requests' : 'earlier'}`,
     spoken: (to: NodeId, requests: readonly { readonly fullCommand: string; readonly outcome: string }[]) =>

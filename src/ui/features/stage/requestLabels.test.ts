@@ -33,13 +33,20 @@ it.each([
   ['k....', 3, true, '2 earlier, waiting; x = 4, waiting; x = 5, waiting'],
   ['k...', 3, true, 'x = 2, waiting; x = 3, waiting; x = 4, waiting'],
   ['.kkk', 3, true, 'x = 1, waiting; x = 3, got OK; x = 4, got OK'],
+  ['uuuu', 3, true, '2 earlier, outcome unknown; x = 3, outcome unknown; x = 4, outcome unknown'],
+  ['uu.', 1, true, 'x = 3, waiting'],
   ['k.', 1, true, 'x = 2, waiting'],
   ['...', 1, true, '3 requests, waiting'],
-])('accounts for every pending request: %s (k is answered) in %i labels, complete: %s', (statuses, maxLabels, isComplete, expected) => {
-  const requests = statuses.split('').map((status, i) => request(i + 1, status === 'k' ? { status: 'ok', resolvedAt: 900 } : {}));
-  const labels = buildRequestLabels(requests, maxLabels, isComplete, stageWords.request);
-  expect(labels.map(({ command, outcome }) => `${command}, ${outcome}`).join('; ')).toBe(expected);
-});
+])(
+  'accounts for the unanswered requests of %s (k: OK, u: unknown) in %i labels, complete: %s',
+  (statuses, maxLabels, isComplete, expected) => {
+    const requests = statuses
+      .split('')
+      .map((status, i) => request(i + 1, status === '.' ? {} : { status: status === 'k' ? 'ok' : 'unknown', resolvedAt: 900 }));
+    const labels = buildRequestLabels(requests, maxLabels, isComplete, stageWords.request);
+    expect(labels.map(({ command, outcome }) => `${command}, ${outcome}`).join('; ')).toBe(expected);
+  },
+);
 
 it('omits the requests of automatic clients', () => {
   const operation = {

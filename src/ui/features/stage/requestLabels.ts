@@ -49,7 +49,7 @@ function buildClientRequestLabel(request: RequestRecord, words: CoreUiWords['sta
 
 /**
  * Builds the labels of one node's requests, at most `maxLabels`. The newest get one each. If that would leave out pending
- * requests, the first label counts those instead.
+ * requests or, once none is pending, requests with an unknown outcome, the first label counts those instead.
  * @param isComplete false if the frame no longer has all of the run's requests
  */
 export function buildRequestLabels(
@@ -58,11 +58,12 @@ export function buildRequestLabels(
   isComplete: boolean,
   words: CoreUiWords['stage']['request'],
 ): UserSentRequestLabel[] {
-  const pending = requests.filter(({ status }) => status === 'pending');
+  const counted = requests.some(({ status }) => status === 'pending') ? 'pending' : 'unknown';
+  const unanswered = requests.filter(({ status }) => status === counted);
   const newest = requests.slice(-maxLabels);
-  const listed = pending.every((request) => newest.includes(request)) ? newest : newest.slice(1);
+  const listed = unanswered.every((request) => newest.includes(request)) ? newest : newest.slice(1);
   const labels = listed.map((request) => buildClientRequestLabel(request, words));
-  const [first, ...more] = pending.filter((request) => !listed.includes(request));
+  const [first, ...more] = unanswered.filter((request) => !listed.includes(request));
   if (first === undefined) return labels;
   const command = words.unlisted(more.length + 1, isComplete, labels.length === 0);
   return [{ ...buildClientRequestLabel(first, words), ...(more.length > 0 && { command, fullCommand: command }) }, ...labels];
