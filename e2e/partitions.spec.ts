@@ -59,6 +59,30 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   await expect(page.locator('[data-cut=both]')).toHaveCount(6);
 });
 
+for (const [writes, isEntryInView] of [
+  [4, true],
+  [20, false],
+] as const) {
+  test(`after ${writes} writes are deleted, Logs says so without scrolling`, { tag: '@full' }, async ({ page }) => {
+    const playground = await FreePlayPage.open(page);
+    const { cluster } = playground;
+    const old = await playground.leader();
+    const others = (await playground.nodes()).filter((node) => node !== old);
+    await cluster.step({ partition: [[old], others] });
+    await playground.send({ key: 'x', value: 'first', to: old });
+    for (let i = 2; i <= writes; i += 1) await cluster.step({ propose: { to: old, set: ['x', `${i}`] } });
+    await cluster.leader();
+    await cluster.agreement(...others);
+    await playground.takeSuggestedAction('Heal the network');
+    await cluster.agreement();
+    const grid = page.getByRole('grid');
+    await expect(grid.getByText(/^deleted at /)).toBeInViewport({ ratio: 0.95 });
+    const entry = grid.getByRole('gridcell', { name: /former entry/ }).last();
+    await expect(entry).toContainText(`${writes}`);
+    if (isEntryInView) await expect(entry).toBeInViewport({ ratio: 0.95 });
+  });
+}
+
 test.describe('with everything shown', { tag: '@full' }, () => {
   test.use({ everything: true });
 

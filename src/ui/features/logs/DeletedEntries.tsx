@@ -18,9 +18,7 @@ export function placeDeletedCaption(deleted: readonly DeletedWrite[], axis: LogC
   const xs = deleted.map(({ entry }) => columnX(axis, sizes, entry.index));
   const [start, after] = [Math.min(...xs), Math.max(...xs) + sizes.column];
   const width = CAPTION_PX * Math.min(2, new Set(deleted.map(({ time }) => time)).size);
-  return start >= width
-    ? { left: start - width, width, before: true, end: after }
-    : { left: after, width, before: false, end: after + width };
+  return start >= width ? { left: 0, width: start, before: true, end: after } : { left: after, width, before: false, end: after + width };
 }
 
 interface DeletedEntriesProps {
@@ -53,7 +51,7 @@ export function DeletedEntries({ node, deleted, axis, sizes, belowMarkers }: Del
         );
       })}
       <p aria-hidden data-before={before || undefined} style={{ left, width }}>
-        {words.deletedAt(deleted.map(({ time }) => time))}
+        <span>{words.deletedAt(deleted.map(({ time }) => time))}</span>
       </p>
     </div>
   );

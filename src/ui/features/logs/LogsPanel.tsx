@@ -3,6 +3,7 @@ import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { displayedClusterMembership, voterSetsOf } from '../../../session/facts/members/memberFacts.ts';
 import { tolerableNodeFailures } from '../../../session/facts/faultTolerance.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { findDeletedWrites } from '../../../session/facts/deletedWrites.ts';
 import type { ReplicaCountingMode } from '../../../session/facts/entryCopies.ts';
 import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
 import { GlossaryWord } from '../../components/GlossaryText.tsx';
@@ -38,11 +39,14 @@ export function LogsPanel() {
   const narrow = mobile || layout === 'laptop';
   const count = frame.nodes.length;
   const panel = useRef<HTMLElement>(null);
-  const { base, last, hasSnapshot } = logColumnRangeOf(frame.nodes);
+  const { base, last: logEnd, hasSnapshot } = logColumnRangeOf(frame.nodes);
+  // Deleted writes keep their columns, so the cells mustn't grow when the logs get shorter.
+  const deleted = isFreePlay ? [...findDeletedWrites(frame).values()].flat() : [];
+  const last = Math.max(logEnd, ...deleted.map(({ entry }) => entry.index));
   // The snapshot slot, if there is one, counts as one more column below.
   const width = useElementSize(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
-  const termsSuffice = frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
+  const termsSuffice = deleted.length === 0 && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
   const highestTerm = Math.max(...frame.nodes.map(({ entries }) => entries.at(-1)?.term ?? 0));
   const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice ? highestTerm : undefined);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
