@@ -11,7 +11,6 @@
 import { truncateText } from '../../../base/truncateText.ts';
 import { unreachable } from '../../../base/assert.ts';
 import type { Note, NoteValuesByKind } from '../../../raft/notes.ts';
-import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { LogIndex } from '../../../raft/types.ts';
 import type { AutoClientStep } from '../../../trace/client.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';

@@ -5,7 +5,7 @@
 import type { RecordedRuleCall } from '../../../raft/dryRun.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
-import { documentedRuleId, type RuleId } from '../../../raft/ruleDescriptions.ts';
+import { documentedRuleId } from '../../../raft/ruleDescriptions.ts';
 import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type { DryRunResult } from '../../contract/dryRun.ts';
 import { findEventDecisionNote } from '../findEvents.ts';
