@@ -92,6 +92,24 @@ test('the editor’s buttons lead through a run, and repair a mistake', { tag: '
   });
 });
 
+test('in a rule’s exercise, the Undo of a reset outlasts the verdict, and Ctrl Z does the same', { tag: '@full' }, async ({ page }) => {
+  await keepNotices(page);
+  const editor = await EditorPageObject.prepare(page);
+  const { playground, text } = editor;
+  await page.goto('./#write=rule/quorumSize');
+  await expect(text).toBeFocused();
+  await page.keyboard.insertText('return voters + 7;');
+  await expect(page.getByText('Your rule differs from the correct one.')).toBeVisible();
+  await editor.choose(/^Reset/);
+  await expect(text).not.toContainText('voters + 7');
+  await expect(page.getByText('Your rule differs from the correct one.')).toBeHidden();
+  await playground.idle();
+  await expect(button(playground.messages, 'Undo')).toBeVisible();
+  await page.keyboard.press('Control+z');
+  await expect(text).toContainText('voters + 7');
+  await expect(button(playground.messages, 'Undo')).toBeHidden();
+});
+
 test('replaced code comes back by Undo or from the list of versions', { tag: '@full' }, async ({ page }) => {
   await keepNotices(page);
   const editor = await EditorPageObject.open(page);
