@@ -88,6 +88,16 @@ it('undoes a reset with Ctrl Z although the focus is on the menu, but only as th
   expect(undoInRun).toHaveBeenCalledTimes(2);
 });
 
+it('leaves Ctrl Z to a dialog that the user is in when the code changes by itself, as a watched file does', async () => {
+  await openEditorAt();
+  await chooseFromFileMenu('Earlier versions…');
+  const changed = `${WHOLE_RAFT}// Saved elsewhere.\n`;
+  editorStore.getState().open?.kept.replace(changed, 'file');
+  await settle();
+  await user.keyboard('{Control>}z{/Control}');
+  expect(editorStore.getState().text).toBe(changed);
+});
+
 it('in an exercise, keeps a notice about the code while the verdict opens its run, and until the user leaves the document', async () => {
   standInForJobs();
   const { page } = await openViewTab();

@@ -5,8 +5,10 @@ import { shortcutKey } from '../../state/keyboard.ts';
 import type { EditorHandle } from './CodeEditor.tsx';
 
 const MODIFIER_KEYS = new Set(['Control', 'Meta']);
+/** Text fields, including the editor itself, and dialogs handle their keys themselves. */
+const FIELD_OR_DIALOG_SELECTOR = 'input,textarea,[contenteditable=true],[role=dialog]';
 
-/** After any other key or a click, Ctrl Z outside the editor is the page's undo again, which acts on the run. */
+/** Applies only right after the replacement. After any other key or a click, Ctrl Z outside the editor is the page's undo again, which acts on the run. */
 export function useUndoOfReplacedCode(editor: EditorHandle | null, saved: SavedCodeDocument | undefined): void {
   useEffect(() => {
     if (editor === null || saved === undefined) return undefined;
@@ -18,7 +20,7 @@ export function useUndoOfReplacedCode(editor: EditorHandle | null, saved: SavedC
       if (!wasJustReplaced || MODIFIER_KEYS.has(event.key)) return;
       wasJustReplaced = false;
       const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey && shortcutKey(event).toLowerCase() === 'z';
-      if (!isUndo || editor.hasFocus()) return;
+      if (!isUndo || (event.target as Element).closest(FIELD_OR_DIALOG_SELECTOR) !== null) return;
       event.preventDefault();
       editor.undo();
     };
