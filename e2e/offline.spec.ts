@@ -157,7 +157,6 @@ test(
 
 test('after a new deployment the open page keeps working, and Update loads the new version', { tag: '@full' }, async ({ page, site }) => {
   const playground = await Playground.open(page);
-  const leader = await playground.elect();
   await isKept(playground);
   await site.deployNewVersion();
 
@@ -167,6 +166,9 @@ test('after a new deployment the open page keeps working, and Update loads the n
   await expect(playground.messages).not.toContainText(noticeWords.text({ kind: 'newerVersion' }));
   await playground.pause();
   await expect(playground.messages).toContainText(noticeWords.text({ kind: 'newerVersion' }));
+  // The offer outlasts the run.
+  await playground.cluster.open({ nodes: 3 });
+  const leader = await playground.elect();
 
   // The server no longer has the old version's chunks, so the library must load from the cache.
   await playground.openLibrary();

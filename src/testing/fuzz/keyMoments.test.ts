@@ -8,8 +8,8 @@ import { fuzzWords } from '../../i18n/en/fuzzWords.ts';
 import { plainText } from '../../i18n/text.ts';
 import { onlyInFullTier, sampleForTestTier } from '../sweep.ts';
 
-function explain(bug: string, polish = 0) {
-  const found = assertDefined(runToCompletion(runFuzzer({ bugs: [bug] }, 1, { polish })).counterexample, 'a counterexample');
+function explain(bug: string, polish = 0, seed = 1) {
+  const found = assertDefined(runToCompletion(runFuzzer({ bugs: [bug] }, seed, { polish })).counterexample, 'a counterexample');
   const mistakes = found.moments.filter(({ part }) => part === 'mistake').map((moment) => fuzzWords.moment(found, moment));
   const texts = [fuzzWords.title(found), ...mistakes.flatMap(({ title, detail }) => [title, detail])];
   return texts.map((text) => plainText(text).replaceAll('\u00a0', ' ')).join(' | ');
@@ -29,6 +29,10 @@ const cases: readonly [bug: string, text: RegExp][] = [
 
 it.each(sampleForTestTier(cases, ([bug]) => bug === 'half-is-enough'))('explains %s', (bug, text) => {
   expect(explain(bug)).toMatch(text);
+});
+
+onlyInFullTier(it)('names the read as the mistake, and not the missing lease in the same event', () => {
+  expect(explain('reads-before-no-op', 0, 2)).toMatch(/\| S\d takes a lease read/);
 });
 
 onlyInFullTier(it)('marks no step in which the bug had no effect', () => {
