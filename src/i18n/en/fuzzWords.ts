@@ -163,8 +163,11 @@ const notesByDivergence: Partial<Record<ComparedOutputField, readonly NoteKind[]
   sends: ['readStarted'],
 };
 
-/** States the rule that the run's only bug changes, if the divergence says no more than that the node's output differs. */
-function changedRule({ cluster }: FuzzCounterexample['run'], { aspect }: DivergenceFromPaper): string {
+/**
+ * Returns a sentence with the correct rule, to follow "S1 sends 2 messages" or the like, which alone doesn't explain the mistake. Empty
+ * for other divergences, and unless the run has exactly one known bug.
+ */
+function correctRuleSuffix({ cluster }: FuzzCounterexample['run'], { aspect }: DivergenceFromPaper): string {
   const bug = cluster.bugs.length === 1 && cluster.code === undefined ? findKnownBug(cluster.bugs[0] ?? '') : null;
   if (bug === null || (aspect !== 'sends' && aspect !== 'replies')) return '';
   return ` The rule: ${ruleDescriptions[documentedRuleId(bug.rule)].sentence}`;
@@ -182,7 +185,7 @@ function moment(
   if (divergence !== null)
     return {
       title,
-      detail: say`${divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence)}${changedRule(run, divergence)}`,
+      detail: say`${divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence)}${correctRuleSuffix(run, divergence)}`,
     };
   return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };
 }

@@ -43,7 +43,7 @@ function stallRemarks(frame: Frame, about: WhyQuestion): ExplanationRemark[] {
   return nodes.length === 0 ? [] : [{ kind: 'stalled', nodes }];
 }
 
-/** A dry run needs no such remark, because it shows the results of both the bug and the paper's rule. */
+/** Returns the remarks on rules that a bug changes. A dry run needs none, because it shows the results with and without the bug. */
 function bugRemarks(frame: Frame, about: WhyQuestion, checks: readonly ExplanationEvidenceLine[]): ExplanationRemark[] {
   if ('dryRun' in about) return [];
   const listed = checks.flatMap((check) => ('rule' in check ? (check.rule === 'commits' ? ['mayCommit', 'quorumSize'] : check.rule) : []));
