@@ -24,7 +24,8 @@ test('after Start a leader appears by itself, and another one when it is crashed
   await expect(playground.narration).not.toContainText(narrationWords.canWrite);
   const second = await playground.leader();
   await expect(playground.headline).toHaveText(`${second} took over from ${first}.`);
-  await expect(playground.narration).toContainText(`${second} leads term 2.`);
+  // The votes can be split, so the new term isn't always 2.
+  await expect(playground.narration).toContainText(`${second} leads term ${await playground.term()}.`);
   await expect(playground.narration).toContainText(narrationWords.canWrite);
   await playground.expectRole(second, 'leader');
 });

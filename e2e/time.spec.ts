@@ -1,3 +1,5 @@
+import { assertDefined } from '../src/base/assert.ts';
+import { FrameClock } from './support/frameClock.ts';
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { keepNotices } from './support/notices.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -57,6 +59,22 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.playButton('Play')).toBeVisible();
     await page.keyboard.press('Space');
     await expect(playground.playButton('Pause')).toBeVisible();
+  });
+
+  test('at 1×, ten frames of FrameClock play exactly one second, even if the engine is slow', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await playground.setSpeed('1×');
+    const engine = page.workers().find((worker) => worker.url().includes('engineWorker'));
+    await assertDefined(engine, 'the engine’s worker').evaluate(() => {
+      // A clock that jumps makes the engine use up its real-time budget at once.
+      let now = performance.now();
+      performance.now = () => (now += 20);
+    });
+    const frames = await FrameClock.hold(page);
+    await playground.play();
+    // The first frame only starts the clock.
+    await frames.run(1 + 10);
+    expect(await playground.cluster.now()).toMatchObject({ time: 1000 });
   });
 
   test('stepping back shows the earlier state, stepping forward the same later one', async ({ page }) => {

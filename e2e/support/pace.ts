@@ -2,6 +2,7 @@
  * Init scripts with which a test controls the page's frame rate, its timers and the budget of the background fuzzer. The page
  * itself has no hooks for this.
  */
+import { watchEngineCalls } from './engineCalls.ts';
 import type { Page } from './test.ts';
 
 /**
@@ -17,7 +18,7 @@ const BATCHES = { fast: { frames: 10, pauseMs: 0, lessonPresses: 4 }, sparse: { 
 
 /** Sets the frame pace and speeds up CSS animations. Call it before the page is opened. */
 export async function paceFrames(page: Page, pace: FramePace): Promise<void> {
-  await page.addInitScript(replaceFrames, BATCHES[pace]);
+  await page.addInitScript(`(${String(replaceFrames)})(${JSON.stringify(BATCHES[pace])}, ${String(watchEngineCalls)})`);
   await page.addInitScript(hurryAnimations);
 }
 
@@ -25,7 +26,7 @@ export async function paceFrames(page: Page, pace: FramePace): Promise<void> {
  * Replaces `requestAnimationFrame` with batches of synthetic frames; runs in the page. Between batches, worker messages are
  * handled and the browser may paint.
  */
-function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: number }): void {
+function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: number }, watchCalls: typeof watchEngineCalls): void {
   const STEP_MS = 100;
   // This many consecutive frames mean that playback is running. A shorter sequence may be waiting for a paint, so it gets real frames.
   const PLAYING_AFTER = 3;
@@ -34,21 +35,11 @@ function replaceFrames(batch: { frames: number; pauseMs: number; lessonPresses: 
   const waiting = new Map<number, FrameRequestCallback>();
   let [time, inRow, lastId, isScheduled] = [0, 0, 0, false];
 
-  // On a busy machine the engine would use up its real-time budget early, and playback would need more frames and idle through others.
-  // So the engine has no such budget here, and the next frame waits for its answer, or for half a second if it has stopped.
+  // A frame that comes before the engine's answer would be wasted. So it waits, but only for half a second, as the engine may hang.
   let answer: Promise<unknown> | null = null;
-  const post = Reflect.get(Worker.prototype, 'postMessage') as (...all: unknown[]) => void;
-  Worker.prototype.postMessage = function (message: { request?: { op: string; until?: number; budgetMs?: number } }, ...rest: unknown[]) {
-    const { request } = message;
-    if (request?.op === 'advance' && request.until !== Infinity) request.budgetMs = Infinity;
-    if (request?.op === 'advance' || request?.op === 'step') {
-      answer = new Promise((heard) => {
-        this.addEventListener('message', heard, { once: true });
-        later(heard, 500);
-      });
-    }
-    post.call(this, message, ...rest);
-  };
+  watchCalls((op, answered) => {
+    if (op === 'advance' || op === 'step') answer = Promise.race([answered, new Promise((resolve) => later(resolve, 500))]);
+  });
 
   // A lesson has no speed control and sets its own speed for each step, but the *Faster* shortcut still works.
   function hurryLesson(): void {
