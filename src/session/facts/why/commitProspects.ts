@@ -10,6 +10,7 @@ import { findEventBackward } from '../findEvents.ts';
 import { voterSetsOf } from '../members/memberFacts.ts';
 import { endsProcess } from '../messageStatus.ts';
 import type { CauseChainStep, ExplanationRemark } from './whyQuestions.ts';
+import { quorumSizesOfNode } from './nodeQuorum.ts';
 
 /** Returns the messages that arrived while `node` was paused and are still queued there. */
 export function messagesInInbox(frame: Frame, events: EventWindow, node: NodeId): Message[] {
@@ -62,7 +63,7 @@ export function highestCommittableIndex(frame: Frame, events: EventWindow, leade
   ];
   const last = lastLogIndex(leader);
   const held = new Map(frame.nodes.map((voter) => [voter.id, Math.min(last, attainableMatchIndex(frame, leader, voter, coming))]));
-  const limit = voterSetsOf(leader.config).map(
+  const limit = voterSetsOf(leader.config, quorumSizesOfNode(frame, leader)).map(
     ({ voters, majority }) => voters.map((voter) => held.get(voter) ?? 0).sort((a, b) => b - a)[majority - 1] ?? 0,
   );
   const index = Math.min(...limit);

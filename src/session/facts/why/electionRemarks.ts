@@ -2,8 +2,8 @@
 
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { canSend, currentLeader, findNode, highestTerm } from '../clusterFacts.ts';
-import { countVotes } from '../entryCopies.ts';
 import type { ExplanationRemark } from './whyQuestions.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** Reports that the latest term has several candidates and no leader, and that too few votes are left for any of them. */
 export function splitVoteRemarks(frame: Frame): ExplanationRemark[] {
@@ -11,13 +11,13 @@ export function splitVoteRemarks(frame: Frame): ExplanationRemark[] {
   const candidates = frame.nodes.filter(
     ({ role, status, currentTerm }) => role === 'candidate' && status !== 'down' && currentTerm === term,
   );
-  const canWin = ({ id, config, votes }: NodeFrame) =>
-    countVotes(config, (voter) => votes[voter] === true || mayVoteFor(findNode(frame, voter), id), frame).reached;
+  const canWin = (node: NodeFrame) =>
+    countVotesOfNode(frame, node, (voter) => node.votes[voter] === true || mayVoteFor(findNode(frame, voter), node.id)).reached;
   const mayVoteFor = (voter: NodeFrame | null, id: string) =>
     voter !== null && (voter.diskTerm === term && voter.diskVotedFor !== null ? voter.diskVotedFor === id : voter.status !== 'down');
   // If no candidate can reach a majority, the election would fail without a rival too.
-  const reachesMajority = ({ id, config }: NodeFrame) =>
-    countVotes(config, (voter) => findNode(frame, voter)?.status === 'up' && canSend(frame, id, voter), frame).reached;
+  const reachesMajority = (node: NodeFrame) =>
+    countVotesOfNode(frame, node, (voter) => findNode(frame, voter)?.status === 'up' && canSend(frame, node.id, voter)).reached;
   const isSplit = candidates.length > 1 && (frame.ledTerm ?? 0) < term && candidates.some(reachesMajority) && !candidates.some(canWin);
   return isSplit ? [{ kind: 'splitVote', term, nodes: candidates.map(({ id }) => id) }] : [];
 }

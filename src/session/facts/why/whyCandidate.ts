@@ -5,7 +5,7 @@ import { allVoters } from '../../../raft/members.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { highestTerm, canSend, isLinkCut, findNode } from '../clusterFacts.ts';
-import { countVotes, type VoteCount } from '../entryCopies.ts';
+import type { VoteCount } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { buildCauseChain } from './causeChain.ts';
@@ -19,11 +19,12 @@ import { slowDiskRemarks, splitVoteRemarks } from './electionRemarks.ts';
 import type { Note } from '../../../raft/notes.ts';
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** Explains why a candidate has not won yet, and which votes are missing. */
 export function explainCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
+  const tally = votesOf(frame, node);
   const began = findLastDecisionEvent(events, frame.eventCount, id, 'electionStarted', (values) => values.term === term);
   const missing = missingVotes(frame, events, node);
   const ownVote = ownVoteOf(frame, events, node);
@@ -52,7 +53,7 @@ function ownVoteOf(
 /** Explains why a node is holding a pre-vote and has not started an election yet (dissertation §9.6). */
 export function explainPreCandidate(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
-  const tally = votesOf(node);
+  const tally = votesOf(frame, node);
   const began = findLastDecisionEvent(events, frame.eventCount, id, 'preVoteStarted', (values) => values.term === term);
   return makeExplanation(
     frame,
@@ -62,8 +63,8 @@ export function explainPreCandidate(frame: Frame, events: EventWindow, node: Nod
   );
 }
 
-function votesOf({ config, votes }: NodeFrame): VoteCount {
-  return countVotes(config, (voter) => votes[voter] === true);
+function votesOf(frame: Frame, node: NodeFrame): VoteCount {
+  return countVotesOfNode(frame, node, (voter) => node.votes[voter] === true);
 }
 
 /** Returns whether the message is the RequestVote or PreVote that `requester` sent to `voter` in its current round. */

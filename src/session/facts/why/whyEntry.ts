@@ -47,6 +47,7 @@ import type {
   ExplanationRemark,
 } from './whyQuestions.ts';
 import { votersAtDecision } from './earlierVoters.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** Describes what one node holds at the index of a given log entry. */
 export interface EntryOnNode {
@@ -308,7 +309,7 @@ function explainUndecided(frame: Frame, node: NodeFrame, entry: EntryBeingExplai
 function hasElectableLog(frame: Frame, node: NodeFrame): boolean {
   const willing = frame.nodes.filter((voter) => hasNoNewerLog(voter, node)).map(({ id }) => id);
   const mayCampaign = node.isBeingRemoved === true || paperRules.mayCampaign(node.config, node.id);
-  return mayCampaign && countVotes(node.config, (voter) => willing.includes(voter)).reached;
+  return mayCampaign && countVotesOfNode(frame, node, (voter) => willing.includes(voter)).reached;
 }
 
 /**
@@ -376,7 +377,7 @@ function sessionExtras(frame: Frame, node: NodeFrame, index: LogIndex, client: C
 export function entryReplicationByVoter(frame: Frame, events: EventWindow, leader: NodeFrame, index: LogIndex): EntryReplicationByVoter {
   const voters = [...new Set([...leader.config.voters, ...leader.config.votersOutgoing])];
   const states = new Map(voters.map((voter) => [voter, copyState(frame, events, leader, voter, index)]));
-  return { states, tally: countVotes(leader.config, (voter) => states.get(voter) === 'counted') };
+  return { states, tally: countVotesOfNode(frame, leader, (voter) => states.get(voter) === 'counted') };
 }
 
 function copyState(frame: Frame, events: EventWindow, leader: NodeFrame, voter: NodeId, index: LogIndex): EntryReplicationState {

@@ -33,6 +33,7 @@ import { makeExplanation } from './makeExplanation.ts';
 import { messageCarriesEntry } from './whyEntry.ts';
 import type { CauseChainStep, NotFollowingReason, FollowerLag, NodeWhyQuestions, CannotWinReason, Explanation } from './whyQuestions.ts';
 import { oldLeaderRemarks, splitVoteRemarks } from './electionRemarks.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** Explains a follower's or learner's relation to the leader: it follows, does not hear the leader, is behind, or there is no leader. */
 export function explainFollower(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
@@ -220,7 +221,7 @@ function neverCampaigns({ id, role, config, electionAt, isBeingRemoved }: NodeFr
 function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null {
   if (neverCampaigns(node)) return null;
   const { reached, willing } = wouldVoteFor(frame, node);
-  const enough = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter)).reached;
+  const enough = (ids: readonly NodeId[]) => countVotesOfNode(frame, node, (voter) => ids.includes(voter)).reached;
   return enough(willing) ? null : enough(reached) ? 'log' : 'reach';
 }
 
@@ -228,7 +229,7 @@ function cannotWinReason(frame: Frame, node: NodeFrame): CannotWinReason | null 
 function electionChanceChecks(frame: Frame, node: NodeFrame): ExplanationEvidenceLine[] {
   if (neverCampaigns(node)) return [buildRaftRuleEvidence('mayCampaign', 'passes')];
   const { reached, willing } = wouldVoteFor(frame, node);
-  const count = (ids: readonly NodeId[]) => countVotes(node.config, (voter) => ids.includes(voter));
+  const count = (ids: readonly NodeId[]) => countVotesOfNode(frame, node, (voter) => ids.includes(voter));
   return [
     buildSupportingFactEvidence('reached', count(reached), node.id),
     buildSupportingFactEvidence('wouldVote', count(willing), node.id),

@@ -19,7 +19,6 @@ import {
   findNode,
   termAt,
 } from '../clusterFacts.ts';
-import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
@@ -37,6 +36,7 @@ import { explainCandidate, explainPreCandidate } from './whyCandidate.ts';
 import { votersAtDecision } from './earlierVoters.ts';
 import type { Message } from '../../../raft/messages.ts';
 import { omissionRemarks } from './userCodeOmissions.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** For this many virtual ms, a rejection or a step-down remains a prominent question about a node. */
 const RECENT_DECISION_MS = 250;
@@ -317,11 +317,11 @@ function explainLeader(frame: Frame, events: EventWindow, node: NodeFrame): Expl
 
 /** Explains why a stale leader still considers itself leader. */
 function explainStaleLeader(frame: Frame, events: EventWindow, node: NodeFrame): Explanation {
-  const { id, currentTerm: term, config } = node;
+  const { id, currentTerm: term } = node;
   const newerTerm = highestTerm(frame);
   const leader = currentLeader(frame);
-  const reached = countVotes(config, (voter) => voter === id || canCommunicate(frame, id, voter));
-  const believers = countVotes(config, (voter) => (findNode(frame, voter)?.currentTerm ?? Infinity) <= term);
+  const reached = countVotesOfNode(frame, node, (voter) => voter === id || canCommunicate(frame, id, voter));
+  const believers = countVotesOfNode(frame, node, (voter) => (findNode(frame, voter)?.currentTerm ?? Infinity) <= term);
   // A pre-vote carries a term that no node has entered yet, so it does not make the leader step down.
   const bringsLaterTerm = (message: Message) => message.to === id && message.term > term && !message.type.startsWith('PreVote');
   const ignored = findEventBackward(events, frame.eventCount, (event) =>

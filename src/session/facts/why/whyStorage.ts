@@ -10,7 +10,7 @@ import { makeExplanation } from './makeExplanation.ts';
 import type { Explanation } from './whyQuestions.ts';
 import { allVoters } from '../../../raft/members.ts';
 import type { NodeId } from '../../../raft/types.ts';
-import { countVotes } from '../entryCopies.ts';
+import { countVotesOfNode } from './nodeQuorum.ts';
 
 /** Returns the answers that go before those about the node's role, and those that go after them. */
 export function explainStorage(frame: Frame, events: EventWindow, node: NodeFrame): Record<'before' | 'after', (Explanation | null)[]> {
@@ -69,11 +69,13 @@ function explainWaitingRead(frame: Frame, { id, followerReads: [read] = [], last
   return makeExplanation(frame, { kind: 'readWaits', node: id, leader: read.leader, readIndex: read.readIndex, applied: lastApplied }, []);
 }
 
-function explainLeadersRead(frame: Frame, { id, status, reads: [read], lastApplied, config, progress }: NodeFrame): Explanation | null {
+function explainLeadersRead(frame: Frame, node: NodeFrame): Explanation | null {
+  const { id, status, lastApplied, config, progress } = node;
+  const [read] = node.reads;
   if (read === undefined || status !== 'up') return null;
   const { readIndex, round } = read;
   const hasConfirmed = (voter: NodeId) => voter === id || (progress[voter]?.ackedRound ?? 0) >= round;
-  const tally = countVotes(config, hasConfirmed, frame);
+  const tally = countVotesOfNode(frame, node, hasConfirmed);
   const unconfirmed = readIndex === null || tally.reached ? [] : allVoters(config).filter((voter) => !hasConfirmed(voter));
   const checks = unconfirmed.length === 0 ? [] : [buildRaftRuleEvidence('confirmsLeadership', 'decides', tally)];
   return makeExplanation(

@@ -1,4 +1,5 @@
 /** Verifies the details shown beside a "Why?" explanation: its named values, its remarks and its chain of causes. */
+import { paperRules, type Rules } from '../../../raft/rules.ts';
 import type {
   ExplanationEvidenceLine,
   ExplanationValueComparison,
@@ -32,10 +33,10 @@ function nodeOf(about: WhyQuestion): NodeId {
   return 'dryRun' in about ? about.dryRun.before.node : (about as { readonly node: NodeId }).node;
 }
 
-/** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be right. */
-function isTallyCorrect({ value }: SupportingEvidenceLine, is: (id: NodeId) => boolean): boolean {
+/** Checks a tally: in each voter set, the stated number of voters must satisfy `is`, and the stated majority must be that of `rules`. */
+function isTallyCorrect({ value }: SupportingEvidenceLine, rules: Rules, is: (id: NodeId) => boolean): boolean {
   return (value as VoteCount).halves.every(
-    ({ voters, have, majority }) => have === voters.filter(is).length && majority === Math.floor(voters.length / 2) + 1,
+    ({ voters, have, majority }) => have === voters.filter(is).length && majority === rules.quorumSize(voters.length),
   );
 }
 
@@ -55,13 +56,17 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
   votedFor: checkBeforeAndAfter(({ votedFor }) => (votedFor === null ? null : { nodes: [votedFor] })),
   logEnd: checkBeforeAndAfter(({ lastIndex }) => lastIndex),
   commitIndex: checkBeforeAndAfter(({ commitIndex }) => commitIndex),
-  reached: (fact, now) => isTallyCorrect(fact, (id) => now.canTalk(fact.of as NodeId, id)),
+  reached: (fact, now) => isTallyCorrect(fact, now.rulesOf(fact.of as NodeId), (id) => now.canTalk(fact.of as NodeId, id)),
   notBeyond: (fact, now, about) =>
-    isTallyCorrect(fact, (id) => now.slots.some((slot) => slot.id === id) && now.term(id) <= now.term(nodeOf(about))),
+    isTallyCorrect(
+      fact,
+      now.rulesOf(nodeOf(about)),
+      (id) => now.slots.some((slot) => slot.id === id) && now.term(id) <= now.term(nodeOf(about)),
+    ),
   wouldVote: (fact, now) => {
     const id = fact.of as NodeId;
     const end = (of: NodeId) => (now.termAt(of, now.last(of)) ?? 0) * 1e6 + now.last(of);
-    return isTallyCorrect(fact, (voter) => now.canTalk(id, voter) && end(voter) <= end(id));
+    return isTallyCorrect(fact, now.rulesOf(id), (voter) => now.canTalk(id, voter) && end(voter) <= end(id));
   },
   commitIndexes: (fact, now, about) =>
     leftOperand(fact) === now.memory(nodeOf(about)).commitIndex && rightOperand(fact) === now.memory(ofLeader(about)).commitIndex,
@@ -73,8 +78,8 @@ const facts: { readonly [F in SupportingEvidenceKind]: FactVerifier } = {
     // A compacted entry was committed and this one isn't, so a snapshot doesn't count as a copy.
     const held = (id: NodeId): boolean => index > now.log(id).snapshotIndex && now.termAt(id, index) === term;
     if (about.kind === 'waits' || about.kind === 'joint')
-      return isTallyCorrect(fact, (id) => knownMatchIndex(now, ofLeader(about), id) >= index);
-    if (about.kind !== 'unsure') return isTallyCorrect(fact, held);
+      return isTallyCorrect(fact, now.rulesOf(ofLeader(about)), (id) => knownMatchIndex(now, ofLeader(about), id) >= index);
+    if (about.kind !== 'unsure') return isTallyCorrect(fact, paperRules, held);
     const holders = now.slots.filter(({ id }) => now.has(id, index, term));
     return leftOperand(fact) === holders.length;
   },

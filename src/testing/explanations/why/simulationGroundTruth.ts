@@ -3,6 +3,7 @@
  * snapshots of the cluster (`Frame`), so the page's explanations can be checked against it.
  */
 import { rulesWithBugs } from '../../../bugs/registry.ts';
+import type { Rules } from '../../../raft/rules.ts';
 import type { Message } from '../../../raft/messages.ts';
 import type { RaftNode } from '../../../raft/state.ts';
 import type { Configuration, LogIndex, NodeId, Term } from '../../../raft/types.ts';
@@ -164,6 +165,11 @@ export class SimulationGroundTruth {
   /** Checks whether the nodes that `agrees` accepts form a majority; in a joint configuration, of both voter sets. */
   isMajority({ voters, votersOutgoing }: Configuration, agrees: (id: NodeId) => boolean): boolean {
     return [voters, votersOutgoing].every((half) => half.length === 0 || half.filter(agrees).length * 2 > half.length);
+  }
+
+  /** Returns the rules that a node follows, with its bugs. */
+  rulesOf(id: NodeId): Rules {
+    return rulesWithBugs(this.slots.find((slot) => slot.id === id)?.bugs ?? this.simulation.setup.cluster.bugs);
   }
 
   /** Like `isMajority`, but with the quorum size that this cluster's rules use, which a bug may change. */
