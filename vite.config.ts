@@ -55,7 +55,11 @@ export default defineConfig({
     // Minifying removes the notices that the bundled packages' licences require.
     license: { fileName: 'licenses.txt' },
     reportCompressedSize: false,
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      // Radix passes each of its functions to `__name`, which only names it for debuggers, and would keep the unused ones in the bundle.
+      treeshake: { manualPureFunctions: ['__name'] },
+    },
     // tools/size.mjs enforces the size limits instead.
     chunkSizeWarningLimit: Infinity,
   },
