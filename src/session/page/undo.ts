@@ -42,7 +42,9 @@ export class UndoManager implements RunSwitchListener {
     const run = this.#page.toSavedRun();
     const action = run === null ? null : lastUserAction(run, this.#page.store.getState().second !== null);
     if (run === null || action === null) {
-      if (this.#previousRuns.length > 0) void this.#switchRun(this.#previousRuns, this.#nextRuns);
+      const previous = this.#previousRuns.at(-1)?.run;
+      // The editor replaces its previews by itself, and its verdict is about the latest one.
+      if (previous && !(isEditorPreview(previous) && isEditorPreview(run))) void this.#switchRun(this.#previousRuns, this.#nextRuns);
       else this.#page.notify('info', { kind: 'nothingToUndo' });
       return;
     }
@@ -124,6 +126,10 @@ export class UndoManager implements RunSwitchListener {
   #notify(kind: 'undone' | 'redone', { commands }: UserAction): void {
     this.#page.notify('info', { kind, commands: commands.map(({ command }) => command) });
   }
+}
+
+function isEditorPreview(run: SavedRun | null): boolean {
+  return run?.story?.passing === true && run.setup.cluster.code !== undefined;
 }
 
 function countCommands({ branches }: SavedRun): number {

@@ -105,6 +105,26 @@ it('judges a rule as it is typed, and names the systems that made the same mista
   expect([fileName(), screen.getByTitle('Parts').textContent]).toEqual(['stepsDown.js', '2 of 20']);
 });
 
+it('keeps the run that belongs to the verdict when Ctrl Z is pressed outside the code', async () => {
+  standInForJobs();
+  const { page, cluster } = await openEditorPage('#write=rule');
+  const undo = async (): Promise<void> => {
+    (document.activeElement as HTMLElement).blur();
+    await user.keyboard('{Control>}z{/Control}');
+  };
+  await editCode('{\n', '{\n  return voters;');
+  const run = page.toSavedRun();
+  await undo();
+  expect(page.toSavedRun()).toEqual(run);
+  expect(page.store.getState().notices.at(-1)?.message).toEqual({ kind: 'nothingToUndo' });
+
+  // The user's own actions in that run can be undone.
+  const before = await cluster.now();
+  await cluster.step({ crash: 'S1' });
+  await undo();
+  expect((await cluster.now()).nodes['S1']).toEqual(before.nodes['S1']);
+});
+
 it('offers the code as a file, as a link and to play with at the end of the course', async () => {
   standInForJobs({ judge: () => ONE_TEST_PASSES });
   await openEditorPage('#write=hold-out');
