@@ -1,13 +1,7 @@
 /** The dialog for building a custom network partition. */
 import { useState } from 'react';
-import {
-  type PartitionAssignment,
-  partitionFromCuts,
-  listPartitionGroups,
-  countPartitionGroupVoters,
-  buildIsolatingPartition,
-  partitionAroundLeader,
-} from '../../../session/facts/partitionGroups.ts';
+import { type PartitionAssignment, partitionFromCuts, listPartitionGroups } from '../../../session/facts/partitionGroups.ts';
+import { buildIsolatingPartition, countPartitionGroupVoters, partitionAroundLeader } from '../../../session/facts/partitionChoices.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';

@@ -1,0 +1,38 @@
+/** Builds the partitions that the partition dialog offers, such as an isolated node, and says which group has a majority. */
+import type { NodeId } from '../../raft/types.ts';
+import { type QuorumSizes, majoritySize } from '../../trace/whoLeads.ts';
+import type { PartitionAssignment } from './partitionGroups.ts';
+
+/** Returns a partition with `center` alone in one group and all other nodes in another. */
+export function buildIsolatingPartition(nodes: readonly NodeId[], center: NodeId): PartitionAssignment {
+  return Object.fromEntries(nodes.map((node) => [node, node === center ? 1 : 0]));
+}
+
+/**
+ * Splits the cluster in two, so that the leader's side has a majority or a minority of the voters. That side is filled with the
+ * voters that follow the leader in cluster order.
+ */
+export function partitionAroundLeader(
+  nodes: readonly NodeId[],
+  leader: NodeId,
+  side: 'majority' | 'minority',
+  voters: readonly NodeId[] = nodes,
+): PartitionAssignment {
+  const majority = Math.floor(voters.length / 2) + 1;
+  // The minority side gets as many voters as possible. In a cluster of one or two, it is just the leader.
+  const wanted = side === 'majority' ? majority : Math.max(1, voters.length - majority);
+  const start = Math.max(0, voters.indexOf(leader));
+  const around = [...voters.slice(start), ...voters.slice(0, start)];
+  const chosen = new Set([leader, ...around.slice(0, wanted)]);
+  return Object.fromEntries(nodes.map((node) => [node, chosen.has(node) ? 0 : 1]));
+}
+
+/** Counts the voters among a partition group's members, and reports whether they are a majority. */
+export function countPartitionGroupVoters(
+  members: readonly NodeId[],
+  voters: readonly NodeId[],
+  counting: QuorumSizes = {},
+): { have: number; of: number; majority: boolean } {
+  const have = members.filter((member) => voters.includes(member)).length;
+  return { have, of: voters.length, majority: have >= majoritySize(voters.length, counting) };
+}
