@@ -91,19 +91,19 @@ export function TermNumber({ term }: { term: Term }) {
 
 /**
  * Renders references to the Raft paper or thesis, such as `§5.3`, with the document's name as a tooltip. `sections` use the
- * notation of the rule descriptions. With `namesSource`, the thesis's sections come last and after its name.
+ * notation of the rule descriptions. The thesis's sections come last and after its name, unless the tag is `compact`.
  */
-export function PaperSectionTag({ sections, namesSource }: { sections: readonly string[]; namesSource?: true }) {
+export function PaperSectionTag({ sections, compact }: { sections: readonly string[]; compact?: true }) {
   const words = useWords();
   const labels = [...new Map(sections.flatMap((section) => words.sections(section)).map((each) => [each.label, each])).values()];
   if (labels.length === 0) return null;
-  if (namesSource) labels.sort((a, b) => Number('source' in a) - Number('source' in b));
+  if (!compact) labels.sort((a, b) => Number('source' in a) - Number('source' in b));
   return (
-    <span className={styles.tag} data-wraps={namesSource}>
+    <span className={styles.tag} data-compact={compact}>
       {labels.map(({ label, title, source }, i) => (
         <span key={label} title={title}>
           {i > 0 ? ', ' : ''}
-          {namesSource && source !== labels[i - 1]?.source && `${source} `}
+          {!compact && source !== labels[i - 1]?.source && `${source} `}
           {label}
         </span>
       ))}

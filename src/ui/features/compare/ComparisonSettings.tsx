@@ -23,7 +23,7 @@ export function DifferingSettings({ second }: { second: ClusterHandle }) {
       </h2>
       {differingClusterOptions(a, b).map(({ key, section }) => (
         <p key={key}>
-          {options.table[key].sentence} <PaperSectionTag sections={[section]} namesSource />
+          {options.table[key].sentence} <PaperSectionTag sections={[section]} />
         </p>
       ))}
       <p className={styles.note}>{compare.panel.note}</p>

@@ -181,7 +181,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
     >
       <EventPosition event={event} />
       <Sentence text={happened(event)} node={event.node} />
-      <PaperSectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} />
+      <PaperSectionTag sections={ruling === null ? [] : [ruleDescriptions[ruling].section]} compact />
     </button>
   );
 });

@@ -256,10 +256,10 @@ export function ExplanationView({ why, answered = false }: { why: Explanation; a
         </h3>
         {sections.some((section) => section.includes('Fig. 2')) ? (
           <button type="button" className={styles.figure} title={yourTurn.showFigure2} onClick={() => showPanel('figure2')}>
-            <PaperSectionTag sections={sections} />
+            <PaperSectionTag sections={sections} compact />
           </button>
         ) : (
-          <PaperSectionTag sections={sections} />
+          <PaperSectionTag sections={sections} compact />
         )}
       </div>
       {!answered && (

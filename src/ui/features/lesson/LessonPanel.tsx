@@ -144,7 +144,7 @@ function LessonSummary({ lesson: { id, card } }: { lesson: CourseLesson }) {
         <dd>{card.end}</dd>
         <dt>{words.rule}</dt>
         <dd>
-          <GlossaryText text={card.rule} /> <PaperSectionTag sections={card.cites} namesSource />
+          <GlossaryText text={card.rule} /> <PaperSectionTag sections={card.cites} />
         </dd>
       </dl>
       {ask !== null && (

@@ -151,7 +151,7 @@ function Rule({ rule: { number, event, so, cites } }: { rule: RuleBehindLessonAn
         {number}
       </button>
       <p className={styles.so}>
-        {so} {everything && <PaperSectionTag sections={[cites]} namesSource />}
+        {so} {everything && <PaperSectionTag sections={[cites]} />}
       </p>
     </li>
   );

@@ -98,7 +98,7 @@ export const LibraryCard = memo(function Card({ item, mark, current, onOpen }: C
           <span className={styles.meta}>
             <DifficultyLevel level={item.level} />{' '}
             {minutes !== undefined && <span title={library.minutesTitle}>{library.minutes(minutes)}</span>}{' '}
-            <PaperSectionTag sections={item.cites} namesSource /> <StoryProgressBadge mark={mark} />
+            <PaperSectionTag sections={item.cites} /> <StoryProgressBadge mark={mark} />
           </span>
           {item.seenIn !== null && <span className={styles.seenIn}>{zoo.seenIn(item.seenIn)}</span>}
         </span>

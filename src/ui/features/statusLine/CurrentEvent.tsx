@@ -92,7 +92,7 @@ function CurrentEventSummary() {
       <span className={`${styles.sentence} clip`} title={plainText(answer)}>
         <RichTextView text={answer} />
       </span>
-      <PaperSectionTag sections={sections} />
+      <PaperSectionTag sections={sections} compact />
       <span className={styles.space} />
       <Cause event={event} />
       <Button look="quiet" title={words.statusLine.whyTitle} onClick={why(event.id)}>

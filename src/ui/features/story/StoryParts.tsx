@@ -184,7 +184,7 @@ export function StoryHeader({ view }: { view: OpenStoryState }) {
         {cites.length > 0 && (
           <>
             {' · '}
-            <PaperSectionTag sections={cites} namesSource />
+            <PaperSectionTag sections={cites} />
           </>
         )}
       </p>

@@ -82,7 +82,7 @@ function BugDescription({ bug: { number, name, does, breaks, seenIn, rule } }: {
       {only !== null && <p>{words.onlyOn(only)}</p>}
       {paper !== null && (
         <p className={styles.rule}>
-          {words.rule(translateToPageLanguage(paper.sentence))} <PaperSectionTag sections={[paper.section]} namesSource />
+          {words.rule(translateToPageLanguage(paper.sentence))} <PaperSectionTag sections={[paper.section]} />
         </p>
       )}
       <p>{words.breaksSentence(breaks)}</p>
