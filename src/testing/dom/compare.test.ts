@@ -1,10 +1,10 @@
 /** DOM tests of comparing two clusters. */
 import { screen, within } from '@testing-library/dom';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
-import { clickIn, user } from './support/input.ts';
-import { openPage } from './support/page.tsx';
+import { chooseFromFind, clickIn, user } from './support/input.ts';
+import { openPage, settleAfter } from './support/page.tsx';
 
 const DIALOG = 'Compare with a second cluster';
 
@@ -73,4 +73,53 @@ it('gives each side of a built-in comparison its verdict, and opens one alone at
   expect(page.store.getState().second).toBeNull();
   expect(textOf(topBar())).toContain('Replacing a failed node: the right way');
   expect(await cluster.now()).toMatchObject({ time, violations: [], nodes: { S2: { state: { x: '2' } } } });
+});
+
+describe('the story of a built-in comparison is never shown beside one cluster', () => {
+  async function openBuiltIn() {
+    const { page } = await openPage({ address: '#comparison=failed-node' });
+    const shown = () => ({ story: page.first.store.getState().story?.name, isComparing: page.store.getState().second !== null });
+    return { page, shown };
+  }
+
+  it('after Leave, also if the user has changed the second cluster', async () => {
+    const { shown } = await openBuiltIn();
+    await user.keyboard('v');
+    const dialog = await findDialog(DIALOG);
+    await clickIn(dialog, /^PreVote/, 'switch');
+    await user.click(within(dialog).getByText('Compare'));
+    await clickIn(topBar(), 'Leave');
+    expect(shown()).toEqual({ story: undefined, isComparing: false });
+  });
+
+  it('after Leave is undone', async () => {
+    const { shown } = await openBuiltIn();
+    await clickIn(topBar(), 'Leave');
+    await user.keyboard('{Control>}z{/Control}');
+    expect(shown()).toEqual({ story: 'Replacing a failed node', isComparing: true });
+  });
+
+  it('after the comparison is closed, which keeps cluster A', async () => {
+    const { page, shown } = await openBuiltIn();
+    const { setup } = page.first.store.getState();
+    await chooseFromFind('Close the comparison');
+    expect(shown()).toEqual({ story: undefined, isComparing: false });
+    expect(page.first.store.getState().setup).toBe(setup);
+  });
+});
+
+it('keeps the story of one cluster when a comparison that was started from it is closed', async () => {
+  const { page } = await openPage({ address: '#scenario=figure-8-overwritten' });
+  const { story } = page.first.store.getState();
+  await settleAfter(page.compare({ options: { preVote: true } }));
+  await clickIn(topBar(), 'Leave');
+  expect([page.store.getState().second, page.first.store.getState().story]).toEqual([null, story]);
+});
+
+it('says which sections of its options are the dissertation’s', async () => {
+  await openPage();
+  await user.keyboard('v');
+  const text = textOf(await findDialog(DIALOG));
+  expect(text).toContain('. dissertation §9.6');
+  expect(text).toContain('. §5.3');
 });

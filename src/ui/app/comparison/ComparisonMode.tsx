@@ -20,7 +20,6 @@ import { usePartShown, useShowsEverything } from '../../state/frameParts.ts';
 import { useAllWords, useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useIsCramped, useLayoutState } from '../../state/layoutStore.ts';
 import { ClusterProvider, usePage, usePageState } from '../../state/PageProvider.tsx';
-import { navigateToOwnRun } from '../../state/runPreview.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
 import { Frame } from '../frame/Frame.tsx';
@@ -34,6 +33,7 @@ import { storyProgress } from '../guided/storyFrame.ts';
 import { useRunFiles } from '../useRunFiles.ts';
 import { ComparisonColumn } from './ComparisonColumn.tsx';
 import { ComparisonStages } from './ComparisonStages.tsx';
+import { leaveComparison, useStoryRemovalOnClose } from './leaveComparison.ts';
 import styles from './ComparisonMode.module.css';
 
 /** The number of metrics shown until the user asks for all. */
@@ -46,6 +46,7 @@ function useTimeBarHeight(second: ClusterHandle): number {
 
 export function ComparisonMode() {
   const second = usePageState((state) => state.second);
+  useStoryRemovalOnClose();
   if (second === null) return <LoadingMode />;
   return (
     <ClusterProvider cluster={second}>
@@ -160,11 +161,6 @@ function ComparisonTopBar({ second, story, more }: ComparisonTopBarProps) {
   const page = usePage();
   const words = useAllWords();
   const { subject } = useComparisonLabels(second);
-  const leave = (): void => {
-    page.endComparison();
-    // The story describes both clusters, so it makes no sense without the second.
-    if (story !== null) void navigateToOwnRun(page);
-  };
   return (
     <TopBar>
       <OpenRunTitle
@@ -172,7 +168,7 @@ function ComparisonTopBar({ second, story, more }: ComparisonTopBarProps) {
         name={story?.story.name ?? subject}
         {...(story !== null && { progress: storyProgress(page, story, words) })}
         more={more}
-        onLeave={leave}
+        onLeave={() => leaveComparison(page)}
       />
     </TopBar>
   );

@@ -40,11 +40,16 @@ export function useIsBuiltInComparison(second: ClusterHandle): boolean {
   return usePreset(second) !== null;
 }
 
+/** Returns the built-in comparison whose story has this name, if there is one. */
+export function findPresetOfStory(storyName: string | null | undefined): ComparisonPreset | undefined {
+  return comparisonPresets.find(({ name }) => translateToPageLanguage(name) === storyName);
+}
+
 function usePreset(second: ClusterHandle): ComparisonPreset | null {
   const steps = useGivenClusterState(second, ({ derived }) => derived?.change.steps);
   const storyName = useGivenClusterState(usePage().first, ({ story }) => story?.name);
   const { b, differences } = useSetups(second);
-  const preset = comparisonPresets.find(({ name }) => translateToPageLanguage(name) === storyName);
+  const preset = findPresetOfStory(storyName);
   const matches =
     preset !== undefined &&
     isSameJson(preset.steps, steps) &&

@@ -1,0 +1,32 @@
+// Ends a comparison without leaving the story of a built-in one, which describes both clusters, beside the first alone.
+
+import { useEffect } from 'react';
+import type { PageController } from '../../../session/contract/page.ts';
+import { findPresetOfStory } from '../../features/compare/useComparison.ts';
+import { usePage } from '../../state/PageProvider.tsx';
+import { navigateToOwnRun } from '../../state/runPreview.ts';
+
+function hasStoryOfTwoClusters({ first }: PageController): boolean {
+  return findPresetOfStory(first.store.getState().story?.name) !== undefined;
+}
+
+/** Returns to the first cluster's run or, from a built-in comparison, to the user's own run. */
+export function leaveComparison(page: PageController): void {
+  // Opening a run ends the comparison too, after undo and Back have remembered it.
+  if (hasStoryOfTwoClusters(page)) void navigateToOwnRun(page);
+  else page.endComparison();
+}
+
+/** Removes a built-in comparison's story if its second cluster is closed or lost while the first stays. */
+export function useStoryRemovalOnClose(): void {
+  const page = usePage();
+  useEffect(() => {
+    const removeStory = (): void => {
+      if (page.store.getState().compared === null && hasStoryOfTwoClusters(page)) page.first.store.setState({ story: null });
+    };
+    return page.store.subscribe(({ compared, openingRuns }, before) => {
+      // Changing the second cluster ends the comparison and starts another one at once.
+      if (compared === null && before.compared !== null && openingRuns === 0) queueMicrotask(removeStory);
+    });
+  }, [page]);
+}
