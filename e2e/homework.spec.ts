@@ -318,6 +318,20 @@ test.describe('a student', () => {
     await expect.poll(() => page.getByText('Send this link to your teacher.').evaluate(isOnTop)).toBe(true);
   });
 
+  test('sees the limits on a phone, and why an attempt no longer counts', { tag: '@full' }, async ({ page }) => {
+    const playground = new Playground(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    const { sheet } = await begin(playground, { text: 'A long text.\n'.repeat(12), most: { actions: 3, ms: 500 } });
+    await expect(sheet.getByText('your actions 0 of 3')).toBeInViewport({ ratio: 1 });
+    await playground.cluster.run(1000);
+    const reason = sheet.getByText('This doesn’t count: longer than 0.500 s.');
+    await expect(reason).toBeInViewport({ ratio: 1 });
+    await expect(sheet.getByRole('status').getByRole('button', { name: 'Restart the task' })).toBeInViewport({ ratio: 1 });
+    await page.setViewportSize({ width: 320, height: 640 });
+    await playground.key('ArrowLeft');
+    await expect(reason).toBeInViewport({ ratio: 1 });
+  });
+
   test('isn’t told that the answer is copied after Share has replaced it', { tag: '@full' }, async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     const handInAndShare = async (): Promise<void> => {

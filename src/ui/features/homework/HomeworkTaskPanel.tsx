@@ -289,6 +289,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
     result.current?.scrollIntoView({ block: 'start' });
   }, [submitted]);
   const rejection = verdict === null || verdict.kind === 'passed' || verdict.kind === 'notYet' ? null : summary(verdict);
+  const forbidden = studentActionKinds.filter((kind) => !task.allowed.includes(kind));
   const isPassed = verdict?.kind === 'passed';
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
   // An answer ends at the playback position, because that is how Undo takes an action back.
@@ -296,18 +297,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   return (
     <>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
-      <BudgetUsage view={view} passedAfterMs={isPassed ? verdict.ms : null} />
-      {isBefore && <p className={styles.warning}>{words.before}</p>}
-      {rejection !== null && !isBefore && (
-        <div className={styles.rejected} role="status">
-          <p className={styles.warning}>{rejection}</p>
-          {verdict?.kind === 'notAllowed' || (verdict?.kind === 'overLimit' && verdict.of === 'actions') ? (
-            <Button onClick={() => page.undo()}>{words.undo}</Button>
-          ) : (
-            <Button onClick={() => void openHomeworkTask(page, view.mark.link, name)}>{words.reset}</Button>
-          )}
-        </div>
-      )}
+      <p className={styles.small}>{words.allowed(task.allowed, forbidden)}</p>
       {isPassed && submitted === null && <p role="status">{isDone ? words.done : words.doneEarlier}</p>}
       {last === 'outdated' && (
         <p className={styles.small} role="status">
@@ -323,15 +313,28 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
           <CopyableLinkField link={pageUrlWithHash(submitted.link)} copiesAtOnce={isNew} />
         </div>
       )}
+      {/* The footer stays in view, so it has the limits and any reason why the answer can't be handed in. */}
       <div className={styles.foot}>
-        {isRewound && (
-          <div className={styles.rewound}>
+        {isBefore && <p className={`${styles.small} ${styles.warning}`}>{words.before}</p>}
+        {rejection !== null && !isBefore && (
+          <div className={styles.footNotice} role="status">
+            <p className={`${styles.small} ${styles.warning}`}>{rejection}</p>
+            {verdict?.kind === 'notAllowed' || (verdict?.kind === 'overLimit' && verdict.of === 'actions') ? (
+              <Button onClick={() => page.undo()}>{words.undo}</Button>
+            ) : (
+              <Button onClick={() => void openHomeworkTask(page, view.mark.link, name)}>{words.reset}</Button>
+            )}
+          </div>
+        )}
+        {isRewound && (rejection === null || isBefore) && (
+          <div className={styles.footNotice}>
             <p className={styles.small} role="status">
               {words.rewound}
             </p>
             <Button onClick={() => page.seekEnd()}>{words.toEnd}</Button>
           </div>
         )}
+        <BudgetUsage view={view} passedAfterMs={isPassed ? verdict.ms : null} />
         <div className={styles.handIn}>
           {/* On a small screen, some goals are scrolled out of view. */}
           <p>{words.goalCount(goals.filter(({ reached }) => reached).length, goals.length)}</p>
@@ -352,25 +355,17 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
 function BudgetUsage({ view: { task, mark }, passedAfterMs }: { view: TaskView; passedAfterMs: number | null }) {
   const page = usePage();
   const { task: words } = useHomeworkWords();
-  const { allowed, most, start } = task;
+  const { most, start } = task;
   const { commands } = mark.begins;
   const given = useClusterState(({ frame }) => frame.moment.commands);
   const ms = useClusterState(({ frame }) => (most.ms === null ? null : Math.max(0, Math.floor(frame.time - start.run.time))));
   const run = page.toSavedRun();
   const actions = studentActionKindsOf(run?.branches.find(({ id }) => id === run.branch)?.commands.slice(commands, given) ?? []);
   return (
-    <div className={styles.small}>
-      <p className={styles.counts}>
-        <span>{words.actions(actions.length, most.actions)}</span>
-        {ms !== null && <span>{words.time(passedAfterMs ?? ms, most.ms)}</span>}
-      </p>
-      <p>
-        {words.allowed(
-          allowed,
-          studentActionKinds.filter((kind) => !allowed.includes(kind)),
-        )}
-      </p>
-    </div>
+    <p className={`${styles.small} ${styles.counts}`}>
+      <span>{words.actions(actions.length, most.actions)}</span>
+      {ms !== null && <span>{words.time(passedAfterMs ?? ms, most.ms)}</span>}
+    </p>
   );
 }
 
