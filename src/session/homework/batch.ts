@@ -185,3 +185,8 @@ function findSimilarAnswer(
   const hasChosenTime = studentCommands.some(({ time }) => time - begins.time > 0.001);
   return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || studentCommands.length >= MIN_ACTIONS_FOR_COPY };
 }
+
+/** Counts the rows of a table of grades in which a student has handed something in. */
+export function countAnswers(rows: readonly { readonly verdict: { readonly kind: string } }[]): number {
+  return rows.filter(({ verdict }) => verdict.kind !== 'missing').length;
+}

@@ -92,6 +92,11 @@ it('carries a task from the form to two students, and their answers to the table
   expect(await cluster.now()).toMatchObject({ time: 120, nodes: { S1: { up: true }, S3: { up: false } } });
   await clickIn(sheet(), 'All answers');
   await user.click(screen.getByText('Paste others'));
-  expect(screen.getByLabelText('Links or a table')).toBeDefined();
   expect(screen.queryByText('Save as CSV')).toBeNull();
+
+  // A student without a link has a row, but no answer.
+  await fill(document.body, 'Links or a table', ['name,link', `Ann,${annsLink}`, 'Cy,'].join('\n'));
+  await user.click(screen.getByText('Grade answers'));
+  expect(screen.getByText(/graded in/).textContent).toMatch(/^1 answer to “Two down”/);
+  expect(screen.getByText('Cy').closest('tr')?.textContent).toContain('missing');
 });

@@ -10,6 +10,7 @@ import { courseParts } from '../../../grader/testList.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedSubmission, markDuplicateSubmissions, submissionOutcome } from '../../../session/homework/duplicates.ts';
+import { countAnswers } from '../../../session/homework/batch.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../../session/homework/codeBatch.ts';
 import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';
 import { randomSeed } from '../../../session/homework/codeGrading.ts';
@@ -132,7 +133,9 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
     <div className={styles.answers}>
       <header className={styles.answersHead}>
         <h2>{answers.title}</h2>
-        <p role="status">{progress === null ? words.batch(rows.length, task.title) : answers.judging(progress.done + 1, progress.of)}</p>
+        <p role="status">
+          {progress === null ? words.batch(countAnswers(rows), task.title) : answers.judging(progress.done + 1, progress.of)}
+        </p>
         <div className={styles.buttons}>
           {progress === null ? (
             <Button onClick={clearSavedAnswers}>{answers.other}</Button>
