@@ -231,6 +231,23 @@ test('the screen is kept on while presenting, also after the tab was hidden', { 
   expect(await countLocks()).toBe(0);
 });
 
+test.describe('with motion', { tag: '@full' }, () => {
+  test.use({ reducedMotion: 'no-preference' });
+
+  test('a message’s label isn’t cut off by the edge of a narrow stage', async ({ page }) => {
+    const playground = await Playground.openDefault(page, './#lesson=who-may-win');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    await playground.key('Shift+P');
+    const slide = page.getByRole('region', { name: 'Slide' });
+    await expect(slide).toBeVisible();
+    await playground.idle();
+    while (!(await slide.innerText()).includes('S2 says no, S3 says yes')) await playground.key('PageDown');
+    const overhang = (label: SVGElement): number =>
+      label.getBoundingClientRect().right - (label.ownerSVGElement?.getBoundingClientRect().right ?? 0);
+    expect(await page.getByText('no match at 3').evaluate(overhang)).toBeLessThanOrEqual(0);
+  });
+});
+
 test.describe('on a touch screen', { tag: '@full' }, () => {
   test.use({ hasTouch: true });
 

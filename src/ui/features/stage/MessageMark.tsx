@@ -203,6 +203,8 @@ type Sides = ReadonlyMap<number, 1 | -1>;
 interface MessageLabelContext {
   /** The areas that labels should avoid. */
   readonly taken: readonly Box[];
+  /** The width of the diagram, which cuts off a label at its edges. */
+  readonly width: number;
   /** The `fixedProgress` of the messages that don't move, by id. */
   readonly stationary: ReadonlyMap<number, number>;
   readonly pausedAt: VirtualMs | null;
@@ -217,7 +219,7 @@ export function useMessageLabelSides(
   messages: readonly Envelope[],
   labels: ReadonlyMap<number, MessageLabel>,
   ways: LinkMessageTracks,
-  { taken, stationary, pausedAt, selected }: MessageLabelContext,
+  { taken, width, stationary, pausedAt, selected }: MessageLabelContext,
 ): Sides {
   const known = useRef<{ readonly ways: LinkMessageTracks; readonly sides: Sides }>({ ways, sides: new Map() });
   const labelled = messages.flatMap(({ id, message, sentAt, deliverAt }) => {
@@ -239,12 +241,13 @@ export function useMessageLabelSides(
     ];
   });
   const decided: Sides = known.current.ways === ways ? known.current.sides : new Map();
-  const sides = chooseMessageLabelSides(labelled, taken, decided);
+  const outside = [-width, width].map((left) => ({ left, top: 0, right: left + width, bottom: Infinity }));
+  const sides = chooseMessageLabelSides(labelled, [...taken, ...outside], decided);
   known.current = { ways, sides };
   if (pausedAt === null) return sides;
   const symbols = messages.flatMap((envelope) => {
     const track = linkMessageTrackOf(ways, envelope.message)?.track;
     return track === undefined ? [] : [pointOnTrack(track, stationary.get(envelope.id) ?? messageProgressAt(envelope, pausedAt, track))];
   });
-  return resolveMessageLabelOverlaps(labelled, sides, { now: pausedAt, selected, symbols, taken });
+  return resolveMessageLabelOverlaps(labelled, sides, { now: pausedAt, selected, symbols, taken, outside });
 }

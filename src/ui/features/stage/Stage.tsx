@@ -223,6 +223,7 @@ export function Stage({ widthPx, heightPx, inClip = false }: { widthPx: number; 
           stationary={stationary}
           selection={selection}
           paused={!playing && !inClip}
+          width={geometry.width}
           taken={places.taken}
         />
         {marks !== null && !inClip && (

@@ -190,6 +190,7 @@ export function MessagesLayer({
   selection,
   paused,
   taken,
+  width,
 }: {
   frame: Frame;
   messages: readonly Envelope[];
@@ -198,6 +199,7 @@ export function MessagesLayer({
   selection: ClusterSelection | null;
   paused: boolean;
   taken: readonly Box[];
+  width: number;
 }) {
   const words = useWords().stage;
   const selected = selection?.kind === 'message' ? selection.message : null;
@@ -214,7 +216,7 @@ export function MessagesLayer({
     }),
   );
   const pausedAt = paused ? frame.time : null;
-  const sides = useMessageLabelSides(messages, labels, tracks, { taken, stationary, pausedAt, selected });
+  const sides = useMessageLabelSides(messages, labels, tracks, { taken, width, stationary, pausedAt, selected });
   return (
     <g role="group" aria-label={words.messages}>
       {[...groupMessagesIntoTrails(messages, tracks)].map(([key, trail]) => (

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap } from '../geometry.ts';
+import { type Box, boxesOverlap } from '../geometry.ts';
 import { pointOnTrack, messageTrackBetween } from '../messageTracks.ts';
 import { chooseMessageLabelSides, resolveMessageLabelOverlaps, messageLabelOffset, type LabelledMessage } from './messageSides.ts';
 import { type LabelCandidate, type LabelObstacles, solveLabelPlacement } from './labelSolver.ts';
@@ -63,7 +63,7 @@ describe('message labels', () => {
     const messages = [refusal(1), refusal(2), refusal(3), { ...refusal(4), fixedProgress: 0.9 }];
     const sides = chooseMessageLabelSides(messages, [], new Map());
     const shown = (selected: number | null) => [
-      ...resolveMessageLabelOverlaps(messages, sides, { now: 5, selected, symbols: [], taken: [] }).keys(),
+      ...resolveMessageLabelOverlaps(messages, sides, { now: 5, selected, symbols: [], taken: [], outside: [] }).keys(),
     ];
     expect(shown(null)).toEqual([1, 2, 4]);
     expect(shown(3)).toEqual([3, 1, 4]);
@@ -71,7 +71,7 @@ describe('message labels', () => {
 
   it('avoid another message’s symbol while paused, but not their own', () => {
     const own = pointOnTrack(track, 0.5);
-    const paused = { now: 5, selected: null, symbols: [own, { x: own.x, y: own.y + 30 }], taken: [] };
+    const paused = { now: 5, selected: null, symbols: [own, { x: own.x, y: own.y + 30 }], taken: [], outside: [] };
     const side = (changes: object) => resolveMessageLabelOverlaps([refusal(1)], new Map(), { ...paused, ...changes }).get(1);
     expect([side({ symbols: [own] }), side({}), side({ taken: [boxOf(-1)] }), side({ taken: [boxOf(-1)], selected: 1 })]).toEqual([
       1,
@@ -79,6 +79,12 @@ describe('message labels', () => {
       undefined,
       1,
     ]);
+  });
+
+  it('move away from the diagram’s edge while paused, or are left out', () => {
+    const paused = { now: 5, selected: null, symbols: [], outside: [boxOf(1)] };
+    const side = (taken: readonly Box[]) => resolveMessageLabelOverlaps([refusal(1)], new Map(), { ...paused, taken }).get(1);
+    expect([side([]), side([boxOf(-1)])]).toEqual([-1, undefined]);
   });
 
   it('use the inner side if the outer side is occupied', () => {

@@ -67,16 +67,24 @@ export function chooseMessageLabelSides(
   return sides;
 }
 
+interface PausedDiagram {
+  readonly now: number;
+  readonly selected: number | null;
+  readonly symbols: readonly Point[];
+  readonly taken: readonly Box[];
+  readonly outside: readonly Box[];
+}
+
 /**
- * Adjusts `sides` for a diagram that is paused at `now`. A label that overlaps a symbol or an earlier label moves to its other side if
- * that is free, and is otherwise left out of the result. The selected message's label comes first, and is never left out.
+ * Adjusts `sides` for a diagram that is paused at `now`. A label that overlaps a symbol, an earlier label or the area `outside` the
+ * diagram moves to its other side if that is free, and is otherwise left out of the result. The selected message's label comes first, and is never left out.
  */
 export function resolveMessageLabelOverlaps(
   messages: readonly LabelledMessage[],
   sides: ReadonlyMap<number, 1 | -1>,
-  { now, selected, symbols, taken }: { now: number; selected: number | null; symbols: readonly Point[]; taken: readonly Box[] },
+  { now, selected, symbols, taken, outside }: PausedDiagram,
 ): ReadonlyMap<number, 1 | -1> {
-  const drawn = symbols.map((at) => boxAround(at, SYMBOL_RADIUS));
+  const drawn = [...outside, ...symbols.map((at) => boxAround(at, SYMBOL_RADIUS))];
   const resolved = new Map<number, 1 | -1>();
   for (const message of messages.toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected))) {
     const isFree = (side: 1 | -1, of: readonly Box[]): boolean =>
