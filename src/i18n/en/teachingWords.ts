@@ -194,6 +194,7 @@ export const presenterWords = {
     ],
     back: 'Back',
     on: 'Next',
+    lastSlide: 'This is the last slide.',
     blank: 'Blank',
     light: 'Light',
     waiting: 'Waiting for the room’s window.',

@@ -111,3 +111,20 @@ it('plays a task’s solution, and goes on from the summary to the plan’s next
   await clickIn(topBar(), 'Leave');
   expect(labelled('Lesson').textContent).toContain('A write. Step 1 of 4');
 });
+
+it.each([
+  ['a lecture', '#talk=50', 'That was the last lesson.'],
+  ['a story', '#scenario=figure-8-overwritten&at=e', 'What you saw'],
+])('disables Next on the last slide of %s, in the notes too, and Back enables it again', async (_, address, lastText) => {
+  connectWindows();
+  const { page } = await openPage({ address });
+  if (address === '#talk=50') await settleAfter(openLesson(page, 'figure-8', 4));
+  else await user.keyboard('{Shift>}P{/Shift}');
+  await openNotes();
+  const nextIsDisabled = () => screen.getAllByRole('button', { name: 'Next' }).map((next) => next.getAttribute('aria-disabled') === 'true');
+  for (let presses = 0; presses < 5 && !slide().textContent.includes(lastText); presses += 1) await user.keyboard('{PageDown}');
+  expect(slide().textContent).toContain(lastText);
+  expect(nextIsDisabled()).toEqual([true, true]);
+  await user.keyboard('{PageUp}');
+  expect(nextIsDisabled()).toEqual([false, false]);
+});

@@ -89,7 +89,7 @@ export function Presenter() {
             {text}
           </TextColumn>
         }
-        foot={<SlideButtons next={isPollOpen ? words.reveal : words.next} />}
+        foot={<SlideButtons next={isPollOpen ? words.reveal : words.next} isLast={notes.isLast} />}
         stage={<div className={styles.stage}>{stage}</div>}
         side={side}
         time={<PresenterTimeBar bare={source === 'lesson'} />}
@@ -196,7 +196,7 @@ function TopBarActions({ onNotes }: { onNotes: () => void }) {
   );
 }
 
-function SlideButtons({ next }: { next: string }) {
+function SlideButtons({ next, isLast }: { next: string; isLast: boolean }) {
   const page = usePage();
   const words = usePresenterWords();
   return (
@@ -204,7 +204,12 @@ function SlideButtons({ next }: { next: string }) {
       <Button aria-keyshortcuts="PageUp" onClick={() => performPresenterAction(page, 'previous')}>
         {words.previous}
       </Button>
-      <Button look="strong" aria-keyshortcuts="PageDown" onClick={() => performPresenterAction(page, 'next')}>
+      <Button
+        look="strong"
+        aria-keyshortcuts="PageDown"
+        disabledReason={isLast ? words.teacher.lastSlide : null}
+        onClick={() => performPresenterAction(page, 'next')}
+      >
         {next}
       </Button>
     </div>

@@ -134,7 +134,7 @@ export function buildStorySlide({ story, place, open, ended }: OpenStoryState, {
 /** The fields of the speaker notes that depend on the current lesson step, or on the current chapter of a narrated run. */
 export type StepSpeakerNotes = Pick<
   SpeakerNotesContent,
-  'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'plan'
+  'name' | 'say' | 'answers' | 'advice' | 'votes' | 'moments' | 'at' | 'next' | 'isLast' | 'plan'
 >;
 
 interface PresentationProgress extends LessonSlideProgress {
@@ -156,6 +156,7 @@ export function buildLessonSpeakerNotes(
     moments,
     at: card ? lesson.steps.length : at,
     next: card ? ahead : (moments[at + 1] ?? null),
+    isLast: card && ahead === null,
     plan: describeSchedule(lesson, progress, words),
     votes: progress.votes.map(({ hands }) => teacher.vote(hands)).reverse(),
     answers: [],
@@ -226,7 +227,7 @@ function describeSchedule(lesson: CourseLesson, { plan, began }: PresentationPro
 }
 
 export function buildStorySpeakerNotes(
-  { story, rows, open, next, place }: OpenStoryState,
+  { story, rows, open, next, place, ended }: OpenStoryState,
   { story: words }: CoreUiWords,
 ): StepSpeakerNotes {
   const moments = rows.map((row) => (row.kind === 'chapter' ? row.chapter.name : row.violation.property));
@@ -240,6 +241,7 @@ export function buildStorySpeakerNotes(
     moments,
     at: open === null || place.is !== 'in' ? -1 : rows.indexOf(open),
     next: next === null ? null : (moments[rows.indexOf(next)] ?? null),
+    isLast: ended,
     plan: null,
   };
 }

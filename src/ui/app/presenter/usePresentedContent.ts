@@ -58,7 +58,7 @@ export function usePresentedContent(): PresentedContent {
     source: 'freeRun',
     title: { name },
     slide: { title: headline.title.map(({ text }) => plainText(text)).join(' '), text: [plainText(headline.detail)], extra: null },
-    notes: { name, say: [], answers: [], advice: null, votes: [], moments: [], at: -1, next: null, plan: null },
+    notes: { name, say: [], answers: [], advice: null, votes: [], moments: [], at: -1, next: null, isLast: false, plan: null },
     panel: hasWrites ? 'logs' : null,
   };
 }

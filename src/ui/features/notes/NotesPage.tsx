@@ -57,7 +57,7 @@ function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
           {notes.blank ? words.light : words.blank}
         </Button>
         <span className={styles.next}>{notes.next !== null && words.next(notes.next)}</span>
-        <Button look="strong" onClick={() => line.press('PageDown')}>
+        <Button look="strong" disabledReason={notes.isLast ? words.lastSlide : null} onClick={() => line.press('PageDown')}>
           {words.on}
         </Button>
       </footer>

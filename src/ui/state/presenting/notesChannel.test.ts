@@ -11,6 +11,7 @@ const notes: SpeakerNotesContent = {
   moments: [],
   at: 0,
   next: null,
+  isLast: false,
   blank: false,
   plan: null,
   began: 1,

@@ -27,6 +27,8 @@ export interface SpeakerNotesContent {
   /** The index of the current item in `moments`, or -1 if there is none. */
   readonly at: number;
   readonly next: string | null;
+  /** True on the last slide, where Next does nothing. */
+  readonly isLast: boolean;
   readonly blank: boolean;
   /** Says how far the lecture should have got by now. Null if it follows no lecture plan. */
   readonly plan: string | null;
