@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { screenStore } from '../../ui/state/mode.ts';
 import { dropFiles } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
 import { provideWebWorkers } from './support/webWorkers.ts';
@@ -69,6 +70,35 @@ it('explains each change of leader in etcd logs, and leads from a statement to i
   await user.click(screen.getByText('Verdicts'));
   expect(textOf(screen.getByLabelText('Verdicts'))).toMatch(/Election Safety3 terms with a leader.*Can’t be checked.*Linearizability/);
   expect(textOf(topBar())).toContain('5 of 5 checked rules hold, 8 unchecked');
+});
+
+it('shows the lines around a clicked statement on Enter, as its hint says', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles(etcdLogs('n1.log', 'n2.log', 'n3.log'));
+  const report = await shownPart('Why the leader changed');
+  await clickIn(report, '1 n1 was the leader in term 2.');
+  await user.keyboard('{Enter}');
+  expect(screen.queryByLabelText('Lines of the file')).not.toBeNull();
+  expect(textOf(within(report).getByRole('button', { name: /^\d+ /, pressed: true }))).toBe('1 n1 was the leader in term 2.');
+});
+
+it('returns to the logs from the experiment that they offered, but not from one that is opened later', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles(etcdLogs('n1.log', 'n2.log', 'n3.log'));
+  const report = await shownPart('Why the leader changed');
+  (await provideWebWorkers('dots')).hold();
+  await clickIn(report, /timeout.*\?$/);
+  expect(screenStore.getState()).toBe('numbers');
+  await clickIn(topBar(), 'Leave');
+  expect(textOf(topBar())).toContain('3 log files of etcd Raft');
+
+  await clickIn(topBar(), 'Leave');
+  await user.keyboard('{Shift>}N{/Shift}');
+  expect(screenStore.getState()).toBe('numbers');
+  await clickIn(topBar(), 'Leave');
+  expect(screenStore.getState()).toBe('run');
 });
 
 it('reads an unknown format with an expression, shows its violation, and moves through its lines', async () => {

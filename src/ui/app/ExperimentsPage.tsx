@@ -6,11 +6,16 @@ import { ScrollableTextPane } from '../components/ScrollableTextPane.tsx';
 import { ExperimentFields, ExperimentHeader, SimulationLimitationsList, TrialProgress } from '../features/experiments/ExperimentColumn.tsx';
 import { ExperimentAdvice, ExperimentFigure, ExportButtons, useResultView } from '../features/experiments/ResultPanel.tsx';
 import { MeasuredSpans, TrialExplanation, TrialSummary } from '../features/experiments/TrialRun.tsx';
-import { deselectTrial, markExperimentPageVisible, openTrialInSimulator, useExperiment } from '../state/experiments/experimentStore.ts';
+import {
+  deselectTrial,
+  leaveExperiment,
+  markExperimentPageVisible,
+  openTrialInSimulator,
+  useExperiment,
+} from '../state/experiments/experimentStore.ts';
 import { showPartTemporarily, useTimeBarHeight } from '../state/frameParts.ts';
 import { useAllWords, useExperimentWords } from '../state/language.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
-import { showOverlayPage } from '../state/mode.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { useRunBesidePage } from '../state/useRunBesidePage.ts';
 import { Frame } from './frame/Frame.tsx';
@@ -43,7 +48,7 @@ export function ExperimentsPage() {
     <Frame
       bar={
         <TopBar>
-          <PageTitle name={app.over.numbers} onLeave={() => showOverlayPage(null)} />
+          <PageTitle name={app.over.numbers} onLeave={leaveExperiment} />
         </TopBar>
       }
       columnWidth={showsRun ? 'normal' : 'wide'}

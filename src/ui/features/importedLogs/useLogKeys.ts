@@ -41,7 +41,9 @@ function handleReportKey(key: string, target: EventTarget | null): boolean {
   const { leaderSelection, tab, showsRun } = importedLogsStore.getState();
   if (leaderSelection === null || tab !== 'leader' || showsRun) return false;
   const { changes } = leaderSelection.report;
-  const isOnControl = target instanceof Element && target.closest('button, a') !== null;
+  // A click leaves the focus on the selected statement, and Enter must not deselect it.
+  const control = target instanceof Element ? target.closest('button, a') : null;
+  const isOnControl = control !== null && !control.matches('[data-chosen] > [aria-pressed]');
   if (key.toLowerCase() === 'a') showSurroundingLines(!leaderSelection.showsAllLines);
   else if ((key === 'Enter' && !isOnControl) || (key === '/' && !leaderSelection.showsAllLines)) showSurroundingLines(true);
   else if (/^[1-9]$/.test(key))

@@ -313,8 +313,17 @@ export function openBuiltInExperiment(id: string): void {
   showExperiment(switchExperiment(experimentStore.getState().input, id));
 }
 
+/** The page that *Leave* returns to, or null for the run. It is forgotten when the experiment is left in any way. */
+let pageBehindExperiment: 'foreign' | null = null;
+screenStore.subscribe(() => (pageBehindExperiment = null));
+
 export async function openExperimentFromLogs(report: LeaderChangeReport): Promise<void> {
   showExperiment(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
+  pageBehindExperiment = 'foreign';
+}
+
+export function leaveExperiment(): void {
+  showOverlayPage(pageBehindExperiment);
 }
 
 export function openExperimentFromLesson(card: LessonExperimentLink): void {
