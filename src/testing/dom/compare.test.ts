@@ -116,6 +116,12 @@ it('keeps the story of one cluster when a comparison that was started from it is
   expect([page.store.getState().second, page.first.store.getState().story]).toEqual([null, story]);
 });
 
+it('starts a recording from a built-in comparison', async () => {
+  const { page } = await openPage({ address: '#comparison=failed-node' });
+  await chooseFromFind('Record a test');
+  expect(screen.queryByLabelText('Recorder')).not.toBeNull();
+});
+
 it('says which sections of its options are the dissertation’s', async () => {
   await openPage();
   await user.keyboard('v');

@@ -7,7 +7,9 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { navigateToOwnRun } from '../../state/runPreview.ts';
 
 function hasStoryOfTwoClusters({ first }: PageController): boolean {
-  return findPresetOfStory(first.store.getState().story?.name) !== undefined;
+  const { story } = first.store.getState();
+  // A recording keeps the name of the run that it was started from.
+  return !story?.recording && findPresetOfStory(story?.name) !== undefined;
 }
 
 /** Returns to the first cluster's run or, from a built-in comparison, to the user's own run. */
