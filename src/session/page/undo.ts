@@ -43,8 +43,9 @@ export class UndoManager implements RunSwitchListener {
     const action = run === null ? null : lastUserAction(run, this.#page.store.getState().second !== null);
     if (run === null || action === null) {
       const previous = this.#previousRuns.at(-1)?.run;
-      // The editor replaces its previews by itself, and its verdict is about the latest one.
-      if (previous && !(isEditorPreview(previous) && isEditorPreview(run))) void this.#switchRun(this.#previousRuns, this.#nextRuns);
+      const rule = previewedRule(run);
+      // A rule exercise replaces its run by itself, and its verdict is about the latest one.
+      if (previous && (rule === undefined || rule !== previewedRule(previous))) void this.#switchRun(this.#previousRuns, this.#nextRuns);
       else this.#page.notify('info', { kind: 'nothingToUndo' });
       return;
     }
@@ -128,8 +129,9 @@ export class UndoManager implements RunSwitchListener {
   }
 }
 
-function isEditorPreview(run: SavedRun | null): boolean {
-  return run?.story?.passing === true && run.setup.cluster.code !== undefined;
+/** Returns the rule that the user is writing, if the exercise on that rule has opened this run. */
+function previewedRule(run: SavedRun | null): string | undefined {
+  return run?.story?.passing && run.setup.cluster.code?.rule;
 }
 
 function countCommands({ branches }: SavedRun): number {
