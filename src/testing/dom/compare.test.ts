@@ -117,7 +117,7 @@ it('keeps the story of one cluster when a comparison that was started from it is
 });
 
 it('starts a recording from a built-in comparison', async () => {
-  const { page } = await openPage({ address: '#comparison=failed-node' });
+  await openPage({ address: '#comparison=failed-node' });
   await chooseFromFind('Record a test');
   expect(screen.queryByLabelText('Recorder')).not.toBeNull();
 });
