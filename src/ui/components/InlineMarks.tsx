@@ -90,8 +90,8 @@ export function TermNumber({ term }: { term: Term }) {
 }
 
 /**
- * Renders references to the Raft paper or thesis, such as `§5.3`, with the document's name as a tooltip. `sections` use the
- * notation of the rule descriptions. The thesis's sections come last and after its name, unless the tag is `compact`.
+ * Renders references to the Raft paper or dissertation, such as `§5.3`, with the document's name as a tooltip. `sections` use the
+ * notation of the rule descriptions. The dissertation's sections come last and after its name, unless the tag is `compact`.
  */
 export function PaperSectionTag({ sections, compact }: { sections: readonly string[]; compact?: true }) {
   const words = useWords();

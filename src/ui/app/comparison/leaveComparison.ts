@@ -1,4 +1,4 @@
-// Ends a comparison without leaving the story of a built-in one, which describes both clusters, beside the first alone.
+// Ends a comparison. The story of a built-in comparison describes both clusters, so it must not stay open beside only one.
 
 import { useEffect } from 'react';
 import type { PageController } from '../../../session/contract/page.ts';

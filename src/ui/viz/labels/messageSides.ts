@@ -72,12 +72,14 @@ interface PausedDiagram {
   readonly selected: number | null;
   readonly symbols: readonly Point[];
   readonly taken: readonly Box[];
+  /** The areas beyond the diagram's edges, where a label would be cut off. */
   readonly outside: readonly Box[];
 }
 
 /**
  * Adjusts `sides` for a diagram that is paused at `now`. A label that overlaps a symbol, an earlier label or the area `outside` the
- * diagram moves to its other side if that is free, and is otherwise left out of the result. The selected message's label comes first, and is never left out.
+ * diagram moves to its other side if that is free, and is otherwise left out of the result. The selected message's label comes first,
+ * and is never left out.
  */
 export function resolveMessageLabelOverlaps(
   messages: readonly LabelledMessage[],
