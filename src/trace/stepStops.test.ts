@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Note, note } from '../raft/notes.ts';
 import type { TraceEvent } from './event.ts';
-import { type StepUnit, stepUnits, stepStopsAt } from './stepUnit.ts';
+import { stepStopsAt } from './stepStops.ts';
+import { type StepUnit, stepUnits } from './stepUnit.ts';
 import { classifyEventSignificance } from './eventSignificance.ts';
 import { appendEntries, appendEntriesReply, testEnvelope, noOpEntries, traceEvent } from './event.testkit.ts';
 
