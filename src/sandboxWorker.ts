@@ -81,6 +81,7 @@ function enableUserCode(port: MessagePort): () => void {
         signalAlive();
         return program.step(node, input);
       },
+      rulesWith: (rule) => program.rulesWith(rule),
     };
   });
   signalAlive();

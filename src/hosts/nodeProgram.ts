@@ -6,7 +6,7 @@ import { rulesWithBugs, rulesOfNode } from '../bugs/registry.ts';
 import type { NodeInput, NodeStepEffects } from '../raft/contract.ts';
 import { createNode, stepRaftNode, type NodeStartParams } from '../raft/node.ts';
 import type { Rules } from '../raft/rules.ts';
-import type { RaftNode } from '../raft/state.ts';
+import type { NodeUserCode, RaftNode } from '../raft/state.ts';
 import type { ClusterUserCode, ClusterSetup } from '../trace/run.ts';
 
 /** The Raft implementation that a node runs. It must be deterministic and keep all its state in the node's memory. */
@@ -15,6 +15,8 @@ export interface NodeProgram {
   create(start: NodeStartParams): RaftNode;
   /** Handles one input, changing `node` in place, and returns the messages, disk writes and other effects. */
   step(node: RaftNode, input: NodeInput): NodeStepEffects;
+  /** Returns the rules with the user's rule in place. Only a program that runs user code has this method. */
+  rulesWith?(code: NodeUserCode): Rules;
 }
 
 /** The built-in Raft as a `NodeProgram`. It decides by the given rules, which may include known bugs. */

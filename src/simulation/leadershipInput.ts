@@ -32,14 +32,19 @@ function toLeadershipNode({ id, status, node, disk }: ReadonlyNodeView): NodeWit
   };
 }
 
+/** Returns the node whose count of votes or copies matters: the leader with the highest term, or else such a candidate. */
+export function countingNodeOf(observed: readonly ReadonlyNodeView[]): ReadonlyNodeView | undefined {
+  const termOf = ({ node }: ReadonlyNodeView) => node?.currentTerm ?? 0;
+  const newest = (role: Role) => observed.filter(({ node }) => node?.role === role).sort((a, b) => termOf(b) - termOf(a))[0];
+  return newest('leader') ?? newest('candidate');
+}
+
 /**
  * Returns the quorum size in use, indexed by the number of voters. Null if it is the paper's majority. If the nodes have different
- * bugs, it is that of the node that counts: the leader with the highest term, or else such a candidate.
+ * bugs, it is that of `countingNodeOf`.
  */
 export function quorumSizesFor({ observed, setup }: Pick<Simulation, 'observed' | 'setup'>): number[] | null {
-  const newest = (role: Role) =>
-    observed.flatMap(({ node }) => (node?.role === role ? [node] : [])).sort((a, b) => b.currentTerm - a.currentTerm)[0];
-  const counting = observed.some(({ bugs }) => bugs) ? (newest('leader') ?? newest('candidate')) : undefined;
+  const counting = observed.some(({ bugs }) => bugs) ? countingNodeOf(observed)?.node : undefined;
   const rules = rulesWithBugs(counting?.bugs ?? setup.cluster.bugs);
   if (rules.quorumSize === paperRules.quorumSize) return null;
   return Array.from({ length: NODES_MAX + 1 }, (_, voters) => rules.quorumSize(voters));

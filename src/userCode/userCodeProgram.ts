@@ -69,6 +69,10 @@ export class UserCodeProgram implements NodeProgram {
     return module === null ? stepRaftNode(node, input, rules) : stepUserNode(node, input, module, input.code !== undefined);
   }
 
+  rulesWith(code: NodeUserCode): Rules {
+    return this.#load(code, this.#rules).rules;
+  }
+
   #load(code: NodeUserCode, base: Rules): { readonly module: UserRaftModule | null; readonly rules: Rules } {
     const { text, rule } = code;
     if (this.#lastLoaded?.code.text === text && this.#lastLoaded.code.rule === rule && this.#lastLoaded.base === base)
@@ -88,7 +92,7 @@ export function loadUserRule(source: string, rule: string): UserRuleFunction {
 }
 
 /** Creates the program that runs user code on a cluster's nodes. Pass this function to `allowUserCode`. */
-export function createUserCodeProgram(code: ClusterUserCode, rules: Rules): NodeProgram {
+export function createUserCodeProgram(code: ClusterUserCode, rules: Rules): Required<NodeProgram> {
   return new UserCodeProgram(code, rules, { raft: loadUserRaftCached, rule: loadUserRule });
 }
 

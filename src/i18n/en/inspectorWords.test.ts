@@ -49,7 +49,7 @@ it('counts heartbeat acknowledgements for each half of a joint configuration', (
     progress: { S2: known, S3: { ...known, ackedRound: 6 }, S4: { ...known, ackedRound: 6 } },
   });
   expect(formatHeartbeatRoundAcks(leader, 7)).toMatchInlineSnapshot(`"2 of 2 and 1 of 2"`);
-  expect(formatHeartbeatRoundAcks(leader, 8, { enough: [0, 1, 1, 1] })).toBe('1 of 1 and 1 of 1');
+  expect(formatHeartbeatRoundAcks({ ...leader, enough: [0, 1, 1, 1] }, 8)).toBe('1 of 1 and 1 of 1');
   expect(formatHeartbeatRoundAcks(leader, 8)).toMatchInlineSnapshot(`"1 of 2 and 1 of 2"`);
   expect(formatWithCommas(1234567)).toBe('1,234,567');
 });

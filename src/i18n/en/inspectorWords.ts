@@ -1,7 +1,6 @@
 // Defines the headings, tables and buttons of the inspector, the panel that shows the selected node, message, link, entry or
 // event. Its answers to "Why?" are in `why/`.
 
-import type { QuorumSizes } from '../../trace/whoLeads.ts';
 import type { FollowerProgress } from '../../raft/state.ts';
 import type { ClientId, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../session/contract/frame.ts';
@@ -59,9 +58,9 @@ function ranges(snapshot: number, from: number, to: number): string {
  * Formats how many voters have acknowledged a heartbeat round, out of the majority needed: `2 of 3`, or `2 of 3 and 1 of 2` in a
  * joint configuration (dissertation §6.4).
  */
-export function formatHeartbeatRoundAcks(node: NodeFrame, round: number, quorumSizes: QuorumSizes = {}): string {
+export function formatHeartbeatRoundAcks(node: NodeFrame, round: number): string {
   const has = (id: string) => id === node.id || (node.progress[id]?.ackedRound ?? 0) >= round;
-  return voterSetsOf(node.config, quorumSizes)
+  return voterSetsOf(node.config, node)
     .map(({ voters, majority }) => `${voters.filter(has).length} of ${majority}`)
     .join(' and ');
 }

@@ -29,6 +29,8 @@ import type { DiskRewriteCommand } from '../../trace/diskCommand.ts';
 export interface NodeFrame extends NodeOverrides {
   /** The reads that wait at this node for the leader's read index, or until it is applied. Absent if there are none. */
   readonly followerReads?: readonly PendingFollowerRead[];
+  /** The node's quorum size, indexed by the number of voters. Absent unless a bug or the user's rule replaces the paper's. */
+  readonly enough?: readonly number[];
   readonly id: NodeId;
   readonly status: 'up' | 'paused' | 'down';
   readonly error: string | null;
@@ -214,7 +216,7 @@ export interface Frame {
   readonly ledTerm?: Term;
   /** For each colour, the term that has it at the cursor, or 0 if it is free. See facts/termColorSlots.ts. */
   readonly termsByColor?: readonly Term[];
-  /** The quorum size that these nodes use, indexed by the number of voters. If absent, it is more than half, as in the paper. */
+  /** The quorum size for statements about the whole cluster, indexed by the number of voters. If absent, it is the paper's. */
   readonly enough?: readonly number[];
   /** Since when no node has led a majority and no command has interfered with the cluster. Absent or null if there is a leader. */
   readonly leaderlessSince?: VirtualMs | null;

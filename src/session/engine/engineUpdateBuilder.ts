@@ -27,9 +27,9 @@ import {
   eventMemoryWeight,
   MAX_EVENT_WINDOW_WEIGHT,
 } from '../contract/runUpdates.ts';
-import { quorumSizesFor } from '../../simulation/leadershipInput.ts';
 import type { BranchHistory } from './history.ts';
 import { buildNodeFrame } from './nodeFrame.ts';
+import { quorumSizesOfCluster } from './quorumSizes.ts';
 import { currentMoment } from './moments.ts';
 import { type ReplayedEvents, loadEventRange, type MonitoredSimulation } from './replay.ts';
 import { bugsInRun } from '../../trace/run.ts';
@@ -247,7 +247,7 @@ export class EngineUpdateBuilder {
       );
       this.#violations = world.checker.violations.length;
     }
-    const quorumSizes = quorumSizesFor(simulation);
+    const quorumSizes = quorumSizesOfCluster(simulation);
     if (quorumSizes !== null || this.#hadQuorumSizes) frame.enough = quorumSizes ?? [];
     this.#hadQuorumSizes = quorumSizes !== null;
     const operations = this.#operationsDelta(world, frame);

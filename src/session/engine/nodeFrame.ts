@@ -22,6 +22,7 @@ import type {
 import { overridesOf } from '../../trace/nodeOverrides.ts';
 import { bootConfigOfNode } from '../../simulation/slots.ts';
 import { paperRules } from '../../raft/rules.ts';
+import { quorumSizesOfNode } from './quorumSizes.ts';
 
 /**
  * Builds the display state of a node, reusing the unchanged parts of its previous display state `before`. A node that is down
@@ -31,6 +32,7 @@ export function buildNodeFrame(simulation: Simulation, observed: ReadonlyNodeVie
   const { id, status, error, node, clockRate, slow } = observed;
   const timers = simulation.timersOf(id);
   const heardAt = node?.leaderHeardAt ?? null;
+  const enough = quorumSizesOfNode(simulation, observed);
   return {
     id,
     status,
@@ -57,6 +59,7 @@ export function buildNodeFrame(simulation: Simulation, observed: ReadonlyNodeVie
     heartbeatAt: timers.heartbeatAt,
     clockRate,
     ...overridesOf(observed),
+    ...(enough && { enough }),
     ...(observed.isDiskChanged && { isDiskChanged: true }),
     ...(observed.lastDiskChange && { lastDiskChange: observed.lastDiskChange }),
     ...(observed.isReplacement && awaitsOwnConfig(node) && { awaitsOwnConfig: true }),

@@ -71,7 +71,7 @@ export function findCommitBlocker(frame: Frame, view: ReplicaCountingMode): Comm
   const copies = votersHoldingEntry(frame, next, view);
   const holders = votersOf(frame).filter((_, i) => copies[i]);
   // In a joint configuration, the old and the new voters each need their own majority (paper §6).
-  const missing = voterSetsOf(leader.config, frame).map(
+  const missing = voterSetsOf(leader.config, leader).map(
     ({ voters, majority }) => majority - holders.filter(({ id }) => voters.includes(id)).length,
   );
   return { kind: 'copies', missing: Math.max(0, ...missing), ...(next > commit + 1 ? { of: next } : {}) };

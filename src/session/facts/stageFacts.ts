@@ -137,7 +137,7 @@ function activityOf(frame: Frame, node: NodeFrame, form: NodeAppearance, members
     case 'candidate':
     case 'preCandidate': {
       const given = Object.values(node.votes).filter((granted) => granted).length;
-      const tally = frame.hidesConclusions === true ? null : countVotes(node.config, (voter) => node.votes[voter] === true, frame);
+      const tally = frame.hidesConclusions === true ? null : countVotes(node.config, (voter) => node.votes[voter] === true, node);
       return { kind: form === 'candidate' ? 'votes' : 'preVotes', given, tally };
     }
     case 'learner':

@@ -77,7 +77,7 @@ export interface CandidateFacts {
 export interface ElectionTally {
   readonly term: Term;
   readonly candidates: readonly CandidateFacts[];
-  /** The number of votes needed to win. Null if the candidates have different voters, or need two majorities. */
+  /** The number of votes needed to win. Null if the candidates have different voters or quorum sizes, or need two majorities. */
   readonly needed: number | null;
   /** True if no candidate can reach a majority any more. */
   readonly split: boolean;
@@ -93,10 +93,13 @@ export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], te
   const [first, ...others] = candidates;
   if (first === undefined) throw new Error('a vote has a candidate');
   const { config, votes } = first;
+  const needed = votesForMajority(config, first);
   const isUniform = candidates.every(
-    (each) => each.config.votersOutgoing.length === 0 && each.config.voters.join() === config.voters.join(),
+    (each) =>
+      each.config.votersOutgoing.length === 0 &&
+      each.config.voters.join() === config.voters.join() &&
+      votesForMajority(config, each) === needed,
   );
-  const needed = votesForMajority(config, frame);
   const granted = candidates.map((each) => grantedVoters(each).length);
   const free = granted.reduce((left, count) => left - count, config.voters.length);
   return {
@@ -104,7 +107,7 @@ export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], te
     candidates: candidates.map((each) => ({ node: each.id, votes: grantedVoters(each).length })),
     needed: isUniform ? needed : null,
     split: isUniform && others.length > 0 && Math.max(...granted) + free < needed,
-    joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, frame) : null,
+    joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, first) : null,
   };
 }
 

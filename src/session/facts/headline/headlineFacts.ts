@@ -274,7 +274,7 @@ function leaderlessHeadline(frame: Frame, term: Term): ClusterHeadlineFacts {
   const preCandidates = preCandidatesIn(frame);
   const [preCandidate] = preCandidates;
   if (preCandidate !== undefined) {
-    const promised = countVotes(preCandidate.config, (voter) => preCandidate.votes[voter] === true, frame);
+    const promised = countVotes(preCandidate.config, (voter) => preCandidate.votes[voter] === true, preCandidate);
     const nextTerm = preCandidates.every(({ currentTerm }) => currentTerm === preCandidate.currentTerm)
       ? preCandidate.currentTerm + 1
       : null;

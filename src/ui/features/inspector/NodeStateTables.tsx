@@ -7,7 +7,6 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import { votesForMajority } from '../../../session/facts/clusterFacts.ts';
 import { membershipSeenByNode, voterSetsOf, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
-import type { QuorumSizes } from '../../../trace/whoLeads.ts';
 import type { InspectionWords } from '../../../i18n/catalogue.ts';
 import { useInspectionWords, useLazyDialogWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
@@ -185,19 +184,12 @@ function LeaderTable({ node }: { node: NodeFrame }) {
   );
 }
 
-/** Returns the quorum sizes that the nodes use, which a bug can change. */
-function useQuorumSizes(): QuorumSizes {
-  const enough = useClusterState(({ frame }) => frame.enough);
-  return enough === undefined ? {} : { enough };
-}
-
 function VotesTable({ node }: { node: NodeFrame }) {
-  const quorumSizes = useQuorumSizes();
   const words = useInspectionWords().inspector.state;
   return (
     <FieldValueTable
       title={node.role === 'candidate' ? words.candidate : words.preCandidate}
-      columns={[words.needs(votesForMajority(node.config, quorumSizes))]}
+      columns={[words.needs(votesForMajority(node.config, node))]}
       rows={allVoters(node.config).map((id) => ({ label: words.voteOf(id), values: [words.vote(node.votes[id])] }))}
     />
   );
@@ -206,7 +198,6 @@ function VotesTable({ node }: { node: NodeFrame }) {
 /** Lists the reads that are waiting for a majority to confirm the leader, or for their read index to be applied (thesis §6.4). */
 function ReadsTable({ node }: { node: NodeFrame }) {
   const words = useInspectionWords().inspector.reads;
-  const quorumSizes = useQuorumSizes();
   const { reads, followerReads = [] } = node;
   if (reads.length + followerReads.length === 0) return null;
   return (
@@ -222,7 +213,7 @@ function ReadsTable({ node }: { node: NodeFrame }) {
               : round === 0
                 ? words.applyHint(request)
                 : words.hint(request, round, readIndex),
-          values: [readIndex ?? words.waitsForTerm, readIndex === null || round === 0 ? '' : words.confirmations(node, round, quorumSizes)],
+          values: [readIndex ?? words.waitsForTerm, readIndex === null || round === 0 ? '' : words.confirmations(node, round)],
         })),
         ...followerReads.map(({ request, key, leader, readIndex }) => ({
           label: `${key} (${words.mode('follower')})`,
@@ -264,7 +255,6 @@ function SessionsTable({ node: { sessions } }: { node: NodeFrame }) {
 function ConfigTable({ node }: { node: NodeFrame }) {
   const { config: words } = useInspectionWords().inspector;
   const { members } = useLazyDialogWords();
-  const quorumSizes = useQuorumSizes();
   const { config, index, committed } = membershipSeenByNode(node);
   return (
     <FieldValueTable
@@ -272,7 +262,7 @@ function ConfigTable({ node }: { node: NodeFrame }) {
       topic="voters"
       columns={[<span key="s">{words.since(index, committed)}</span>]}
       rows={[
-        ...voterSetsOf(config, quorumSizes).map(({ name, voters, majority }) => ({
+        ...voterSetsOf(config, node).map(({ name, voters, majority }) => ({
           label: members.halves[name],
           hint: words.inForceHint,
           values: [words.half(voters, majority)],
