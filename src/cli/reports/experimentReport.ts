@@ -5,11 +5,10 @@ import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { ExperimentResult } from '../../experiments/experimentResult.ts';
 import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { builtInExperiment, builtInExperimentJson } from '../../experiments/builtInExperiments.ts';
-import { type PartialExperimentSettings, resolveClusterTiming } from '../../experiments/experimentSettings.ts';
+import type { PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
 import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
-import { etcdHeartbeatMs } from '../../experiments/systems.ts';
 import { experimentWords as words } from '../../i18n/en/experimentWords.ts';
-import { describeTimeoutTuningRules } from '../../i18n/en/systemWords.ts';
+import { describeHeartbeatDifference, describeTimeoutTuningRules } from '../../i18n/en/systemWords.ts';
 import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 import { formatListJson } from './listReport.ts';
 
@@ -56,20 +55,7 @@ export function explainAdvisedSettings(
     `  trials for each timeout: ${formatWithCommas(plan.question.times)} (--trials)`,
     describeTimeoutTuningRules(flags),
     `${words.leavesOut}:`,
-    ...[...words.leftOut(plan), ...heartbeatDifference(flags)].map((each) => `  ${each}`),
-  ];
-}
-
-/** The trials always have ten heartbeats in a timeout, whereas etcd's flags follow its tuning guide, which may ask for more. */
-function heartbeatDifference({ system, settings, timeoutMs }: AdvisedTimeoutConfigSnippet): string[] {
-  const advisedMs = system === 'etcd' ? etcdHeartbeatMs(timeoutMs, settings) : null;
-  const simulatedMs = resolveClusterTiming(settings).heartbeatMs;
-  if (advisedMs === null || simulatedMs - advisedMs < 1) return [];
-  // At a failure, the last heartbeat is up to one interval old, and a follower's first tick comes up to one interval early.
-  const laterMs = 2 * (simulatedMs - advisedMs);
-  const ms = (count: number): string => `${formatWithCommas(Math.round(count))} ms`;
-  return [
-    `The trials had a heartbeat of ${ms(simulatedMs)} (ten ticks in a timeout), but the flags set ${ms(advisedMs)} (${formatWithCommas(timeoutMs / advisedMs)} ticks), to follow etcd’s tuning guide. With the flags, etcd outlasts somewhat longer stalls, and notices a failed leader up to ${ms(laterMs)} later.`,
+    ...[...words.leftOut(plan), ...describeHeartbeatDifference(flags)].map((each) => `  ${each}`),
   ];
 }
 

@@ -4,20 +4,26 @@ import { assertDefined } from '../../base/assert.ts';
 import { builtInExperiment } from '../../experiments/builtInExperiments.ts';
 import { summarizeTrials } from '../../experiments/experimentResult.ts';
 import type { ExperimentSettings, PartialExperimentSettings } from '../../experiments/experimentSettings.ts';
+import { buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import type { ModelledRaftSystem } from '../../experiments/systems.ts';
 import { type ExperimentTrial, planExperiment } from '../../experiments/trials.ts';
 import { describeExperimentAdvice } from './experimentAdvice.ts';
+import { experimentWords } from './experimentWords.ts';
 
 type Outcome = (settings: ExperimentSettings, number: number) => Partial<ExperimentTrial>;
 
-/** Returns the headline and the detail for 200 made-up trials in each column. */
-function adviceFor(id: string, values: PartialExperimentSettings, system: ModelledRaftSystem | null, outcome: Outcome): string {
+/** Returns the plan and the result of 200 made-up trials in each column. */
+function resultOf(id: string, values: PartialExperimentSettings, system: ModelledRaftSystem | null, outcome: Outcome) {
   const plan = planExperiment({ ...assertDefined(builtInExperiment(id), id), times: 200 }, values, system);
   const usual = { ms: 100, cause: 'firstTry', elections: 0, tally: null } as const;
   const trials = plan.columns.flatMap(({ settings }, column) =>
     Array.from({ length: 200 }, (_, i) => ({ ...usual, column, number: i + 1, ...outcome(settings, i + 1) })),
   );
-  const { headline, detail } = describeExperimentAdvice(plan, summarizeTrials(plan, trials));
+  return [plan, summarizeTrials(plan, trials)] as const;
+}
+
+function adviceFor(...experiment: Parameters<typeof resultOf>): string {
+  const { headline, detail } = describeExperimentAdvice(...resultOf(...experiment));
   return `${headline} ${detail}`;
 }
 
@@ -83,4 +89,17 @@ it('says how many elections a daily rate is scaled up from, and forecasts nothin
   expect(text(0)).toContain('can’t rule out up to 36 elections a day');
   for (const quiet of [0, 1]) expect(text(quiet)).not.toContain('expect');
   expect(text(0, 0)).toContain('expect no elections');
+});
+
+it('names the longest timeout that a stall trips, since a shorter one that wasn’t tried may do', () => {
+  const text = adviceFor('election-timeout', { stallMs: 8200 }, 'etcd', ({ timeoutMs }) => ({ ms: Number(timeoutMs) }));
+  expect(text).toContain('Take 15,000 ms for etcd. 10,000 ms or less may not outlast a stall of 8.2 s.');
+});
+
+it('says of exported flags where each input came from, and that the trials had another heartbeat', () => {
+  const [plan, result] = resultOf('election-timeout', { stallMs: 8200 }, 'etcd', ({ timeoutMs }) => ({ ms: Number(timeoutMs) }));
+  const flags = assertDefined(buildAdvisedConfigSnippet(plan, result), 'the flags');
+  const notes = experimentWords.flagNotes(plan, flags, { nodes: 'logs', writeMs: 'assumed' }).notes.join(' ');
+  expect(notes).toMatch(/nodes: \d \(from your logs\); round trip: [^;]* \(preset\);.* \(assumed\)/);
+  expect(notes).toContain('The trials had a heartbeat of 1,500 ms');
 });

@@ -125,9 +125,10 @@ const ADVICE: {
       `${name(best)} is enough for these runs, which have no sudden delays. But ${describeMinElectionTimeout(plan.system, minimum)}. ${describeMaxElectionTimeout(plan.system)}`.trim(),
   }),
   timeout(given, { plan, answer, at, name, figures, unfinished, withUsual, silence }) {
+    const longestTripped = answer.columns.findLastIndex(({ trippedByStalls }, place) => trippedByStalls && place < given.column);
     const shorter = {
       gainsLittle: ' A shorter timeout gains almost nothing.',
-      stalls: ` A ${answer.columns[given.column - 1]?.trippedByStalls ? '' : 'much '}shorter timeout wouldn’t outlast a ${silence} of ${formatMeasuredTime(given.stallMs)}.`,
+      stalls: ` ${name(Math.max(0, longestTripped))} or less may not outlast a ${silence} of ${formatMeasuredTime(given.stallMs)}.`,
       minimum: ' A shorter timeout leaves too little margin.',
     };
     const other = plan.usual === null || plan.usual === given.column ? null : at(plan.usual);

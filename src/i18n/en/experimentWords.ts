@@ -9,10 +9,17 @@ import { type ExperimentTrial, type ExperimentPlan, type ReplayableTrial } from 
 import { type AdvisedTimeoutConfigSnippet, buildAdvisedConfigSnippet } from '../../experiments/systemConfig.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
+import { isSameJson } from '../../base/sameJson.ts';
+import type { ExperimentInput } from '../../session/experiments/experimentInput.ts';
 import type { RichText } from '../text.ts';
 import { explainExperimentTrial, formatMeasuredTime } from './trialReasons.ts';
 import { countWithNoun } from './nouns.ts';
-import { listRecommendedConfigRisks, listTimerModelAssumptions, describeTimeoutTuningRules } from './systemWords.ts';
+import {
+  describeHeartbeatDifference,
+  listRecommendedConfigRisks,
+  listTimerModelAssumptions,
+  describeTimeoutTuningRules,
+} from './systemWords.ts';
 import {
   formatEstimate,
   formatSettingValue,
@@ -49,18 +56,22 @@ function listWarnings(plan: ExperimentPlan, answer: ExperimentResult): string[] 
 }
 
 /**
- * Returns the warnings and notes that accompany an exported system configuration. `assumed` names the fields whose values were
+ * Returns the warnings and notes that accompany an exported system configuration. `origins` has the fields whose values were
  * neither entered by the user nor presets.
  */
-function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnippet, assumed: readonly string[] = []) {
+function systemConfigNotes(plan: ExperimentPlan, flags: AdvisedTimeoutConfigSnippet, origins: ExperimentInput['origins'] = null) {
   const inputs = plan.question.fields.map(({ name, label, value: preset }) => {
     const is = plan.values[name] ?? preset;
-    const origin = assumed.includes(name) ? ' (assumed)' : JSON.stringify(is) === JSON.stringify(preset) ? ' (preset)' : '';
-    return `${label}: ${formatSettingValue(name, is)}${origin}`;
+    const origin = origins?.[name] === 'logs' ? 'from your logs' : (origins?.[name] ?? (isSameJson(is, preset) ? 'preset' : null));
+    return `${label}: ${formatSettingValue(name, is)}${origin === null ? '' : ` (${origin})`}`;
   });
   return {
     warnings: [...warnOfFewTrials(plan), ...listRecommendedConfigRisks(flags)],
-    notes: [...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]), describeTimeoutTuningRules(flags)],
+    notes: [
+      ...(inputs.length === 0 ? [] : [`This rests on ${inputs.join('; ')}.`]),
+      describeTimeoutTuningRules(flags),
+      ...describeHeartbeatDifference(flags),
+    ],
   };
 }
 

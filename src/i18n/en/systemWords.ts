@@ -4,12 +4,13 @@
  */
 import type { ExperimentPlan } from '../../experiments/trials.ts';
 import { recommendsElectionTimeout } from '../../experiments/experimentDefinition.ts';
-import { type ExperimentSettings, maxToleratedStallMs } from '../../experiments/experimentSettings.ts';
+import { type ExperimentSettings, maxToleratedStallMs, resolveClusterTiming } from '../../experiments/experimentSettings.ts';
 import type { AdvisedTimeoutConfigSnippet } from '../../experiments/systemConfig.ts';
 import {
   type ModelledRaftSystem,
   usesTimeoutMultiplier,
   configuredRoundTripMs,
+  etcdHeartbeatMs,
   realSystemProfiles,
   type MinAdvisedTimeout,
 } from '../../experiments/systems.ts';
@@ -110,4 +111,16 @@ export function describeTimeoutTuningRules({ system }: AdvisedTimeoutConfigSnipp
         ? ' Its leader steps down after half the timeout without replies, so a freeze has to fit into that.'
         : '';
   return `${system}’s default is ${describeDefault(system)}.${rule} Give all nodes the same values.`;
+}
+
+/** The trials always have ten heartbeats in a timeout, whereas etcd's flags follow its tuning guide, which may ask for more. */
+export function describeHeartbeatDifference({ system, settings, timeoutMs }: AdvisedTimeoutConfigSnippet): string[] {
+  const advisedMs = system === 'etcd' ? etcdHeartbeatMs(timeoutMs, settings) : null;
+  const simulatedMs = resolveClusterTiming(settings).heartbeatMs;
+  if (advisedMs === null || simulatedMs - advisedMs < 1) return [];
+  // At a failure, the last heartbeat is up to one interval old, and a follower's first tick comes up to one interval early.
+  const laterMs = 2 * (simulatedMs - advisedMs);
+  return [
+    `The trials had a heartbeat of ${ms(Math.round(simulatedMs))} (ten ticks in a timeout), but the flags set ${ms(advisedMs)} (${formatWithCommas(timeoutMs / advisedMs)} ticks), to follow etcd’s tuning guide. With the flags, etcd outlasts somewhat longer stalls, and notices a failed leader up to ${ms(Math.round(laterMs))} later.`,
+  ];
 }

@@ -23,8 +23,7 @@ export function RealSystemConfigDialog({ system, onClose }: { system: ModelledRa
   const config = isBusy ? null : buildAdvisedConfigSnippet(plan, result);
   const text = config?.text ?? '';
   const { headline, detail } = isBusy ? { headline: words.flags.counting(system), detail: '' } : words.status(plan, result, count);
-  const assumed = Object.entries(origins ?? {}).flatMap(([name, origin]) => (origin === 'assumed' ? [name] : []));
-  const { warnings = [], notes = [] } = config === null ? {} : words.flagNotes(plan, config, assumed);
+  const { warnings = [], notes = [] } = config === null ? {} : words.flagNotes(plan, config, origins);
   const field = useRef<HTMLTextAreaElement>(null);
   return (
     <Dialog
