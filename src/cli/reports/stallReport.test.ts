@@ -6,8 +6,8 @@ import { formatStallAdvice } from './stallReport.ts';
 const reportOf = (name: string) => importNamedTexts(loadExcerpts('etcdLateEvidence.txt').get(name) ?? []).why[0] as LeaderChangeReport;
 
 it.each([
-  ['frozen-and-killed', /n1 was frozen for at least 18 s.*stallMs=18\d{3} /],
-  ['follower-frozen', /n1 was probably frozen for at least 12 s.*stallMs=11\d{3} /],
+  ['frozen-and-killed', /n1 was frozen for at least 18 s.*about 20 s.*stallMs=20\d{3} /],
+  ['follower-frozen', /n1 was probably frozen for at least 12 s.*about 17 s.*stallMs=16\d{3} /],
 ])('takes the stall in %s from the freeze, whose length no line reports', (name, expected) => {
   expect(formatStallAdvice(reportOf(name)).join(' ')).toMatch(expected);
 });

@@ -15,7 +15,7 @@ import { formatFieldArguments } from './experimentReport.ts';
 export function formatStallAdvice(report: LeaderChangeReport): string[] {
   const { question, values, origins, system } = experimentFromLogs(report, experimentPageWords.ofLogs(report));
   const freeze = longestUnreportedFreeze(report);
-  const measuredMs = freeze === undefined ? (report.timing.longestStallMs ?? 0) : freeze.until - freeze.from;
+  const measuredMs = freeze?.estimatedMs ?? report.timing.longestStallMs ?? 0;
   const { ms: timeoutMs, isLogged } = report.electionTimeout;
   if (origins?.stallMs !== 'logs' || Number(values.stallMs) < timeoutMs / 2) return [];
   const isMeasured = Math.ceil(measuredMs) >= Number(values.stallMs);
@@ -25,7 +25,7 @@ export function formatStallAdvice(report: LeaderChangeReport): string[] {
   const measured =
     freeze === undefined
       ? `The longest stall took ${formatDuration(measuredMs)}. That is the longest slow write, late heartbeat or freeze that a line reports.`
-      : `${describeAbsence(freeze)}. That is the longest stall that the logs show.`;
+      : `${describeAbsence(freeze.span)}. That is the longest stall that the logs show. With the time until it was noticed, it took about ${formatDuration(measuredMs)}.`;
   const target = measuredMs > Number(values.stallMs) ? `${formatDuration(Number(values.stallMs))}, the experiment’s limit` : 'the stall';
   return [
     isMeasured

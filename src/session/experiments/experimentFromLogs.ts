@@ -28,11 +28,26 @@ const STALL_CAUSES: ReadonlySet<LeaderLossCause> = new Set(['disk', 'cpu', 'stal
 /** The values used where the logs say nothing: a single data centre with healthy disks. */
 const ASSUMED_VALUES = { roundTripMs: 2, writeMs: [1, 10], stallMs: 100 } as const;
 
-/** Returns the longest freeze of any member, unless a line reports a stall of about that length or more. */
-export function longestUnreportedFreeze({ memberStates, timing }: LeaderChangeReport): MemberStateSpan | undefined {
-  return memberStates
-    .filter(({ state, from, until }) => state === 'frozen' && until - from > (timing.longestStallMs ?? 0) + ASSUMED_VALUES.stallMs)
-    .sort((a, b) => b.until - b.from - (a.until - a.from))[0];
+/** etcd's connections time out after this much silence. */
+const CONNECTION_TIMEOUT_MS = 5000;
+
+/**
+ * Returns the longest freeze of any member, unless a line reports a stall of about that length or more. Its span begins when another
+ * member noticed it, so `estimatedMs` adds the time that this takes.
+ */
+export function longestUnreportedFreeze(report: LeaderChangeReport): { span: MemberStateSpan; estimatedMs: number } | undefined {
+  return report.memberStates
+    .filter(({ state, from, until }) => state === 'frozen' && until - from > (report.timing.longestStallMs ?? 0) + ASSUMED_VALUES.stallMs)
+    .map((span) => ({ span, estimatedMs: estimateFreezeMs(span, report.electionTimeout.ms) }))
+    .sort((a, b) => b.estimatedMs - a.estimatedMs)[0];
+}
+
+function estimateFreezeMs({ from, until, evidence }: MemberStateSpan, timeoutMs: number): number {
+  const isSeenByConnection = evidence.some(({ kind, at }) => kind === 'unreachable' && at === from);
+  const unnoticedMs = Math.max(2 * timeoutMs, isSeenByConnection ? CONNECTION_TIMEOUT_MS : 0);
+  // The member was running when it wrote its last line.
+  const silenceMs = evidence.find(({ kind }) => kind === 'silent')?.ms ?? Infinity;
+  return Math.max(until - from, Math.min(until - from + unnoticedMs, silenceMs));
 }
 
 /**
@@ -59,8 +74,7 @@ export function experimentFromLogs(report: LeaderChangeReport, words: LogBasedEx
     ({ cause, wanted, isTie, rivals = [] }) =>
       !wanted && [cause, ...(isTie === true ? rivals : [])].every((each) => STALL_CAUSES.has(each)),
   );
-  const freeze = longestUnreportedFreeze(report);
-  const stallMs = Math.max(freeze === undefined ? (timing.longestStallMs ?? 0) : freeze.until - freeze.from, hasStalled ? timeoutMs : 0);
+  const stallMs = Math.max(longestUnreportedFreeze(report)?.estimatedMs ?? timing.longestStallMs ?? 0, hasStalled ? timeoutMs : 0);
   const logged: Partial<Record<ExperimentSettingName, number | null>> = {
     // If the logs name fewer than three members, they most likely cover only part of the cluster.
     nodes: members.length >= 3 ? members.length : null,
