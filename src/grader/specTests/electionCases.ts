@@ -272,6 +272,14 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
       c.expectTerm(TESTED_NODE, 4);
       c.expectRole(TESTED_NODE, 'follower');
     }),
+    // The refusal arrives after the election is won, so that a leader is tested without replication.
+    defineSpecTestCase({ terms: { S3: 4 } }, (c) => {
+      const refusal = c.holdBack('messages', 'S3', TESTED_NODE, () => c.elect(TESTED_NODE));
+      if (refusal.length === 0) c.skipTest('S3', 'sendsNoRefusal');
+      c.release(refusal);
+      c.expectTerm(TESTED_NODE, 4);
+      c.expectRole(TESTED_NODE, 'follower');
+    }),
   ],
   firstGetsVote: [defineSpecTestCase(s2Behind, (c) => expectVoteDecision(c, 'S1', true))],
   secondGetsNone: [

@@ -132,7 +132,7 @@ export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
   wrong('counts a vote that comes twice', 'voteCountsOnce', ['node.votes.add(from)', 'node.votes.add(from + node.votes.size)']),
   wrong('counts votes from its old election as a follower', 'lateVoteChangesNothing', [
     COUNTS_VOTES,
-    "node.role === 'leader' || (node.role === 'candidate' && term !== node.currentTerm)",
+    "!voteGranted || node.role === 'leader' || (node.role === 'candidate' && term !== node.currentTerm)",
   ]),
   wrong('doesn’t vote for itself', 'votesForItself', ['node.votedFor = node.id', 'node.votedFor = null']),
   wrong('stands again in the same term', 'standsAgain', ['node.currentTerm += 1', "if (node.role !== 'candidate') node.currentTerm += 1"]),
@@ -158,7 +158,11 @@ export const raftsWithSubtleMistakes: readonly BuggyRaft[] = [
     '{ term }) {\n',
     '{ term, lastLogIndex }) {\n  if (lastLogIndex < node.log.length - 1) return;\n',
   ]),
-  wrong('stays leader in a higher term', 'leaderStepsDown', [
+  wrong('ignores the term of replication messages while it leads', 'leaderStepsDown', [
+    '{ term }) {\n',
+    "{ term, type }) {\n  if (node.role === 'leader' && type.startsWith('AppendEntries')) return;\n",
+  ]),
+  wrong('stays leader in a higher term', 'takesHigherTerm', [
     "null;\n  node.role = 'follower';",
     "null;\n  if (node.role !== 'leader') node.role = 'follower';",
   ]),
