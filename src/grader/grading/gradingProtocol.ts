@@ -21,6 +21,8 @@ export interface SubmittedCodeCapabilities {
   readonly savesByHand: boolean;
   /** True if the code persists fields of its own, beyond those of Figure 2. */
   readonly keepsMore: boolean;
+  /** Set if the code can't be loaded, for example because of a syntax error. */
+  readonly loadError?: { readonly line: number | null };
 }
 
 /**

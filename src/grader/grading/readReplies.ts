@@ -64,7 +64,12 @@ const isTime = orNull(Number.isFinite);
 const isPacked = listOf((item) => !isRecord(item));
 const isSnapshot = shape({ lastIncludedIndex: isWholeNumber, lastIncludedTerm: isWholeNumber, data: isString });
 const isEntry = shape({ index: isWholeNumber, term: isWholeNumber, written: optional(isPacked) });
-const isTraits = shape({ snapshots: isBoolean, savesByHand: isBoolean, keepsMore: isBoolean });
+const isTraits = shape({
+  snapshots: isBoolean,
+  savesByHand: isBoolean,
+  keepsMore: isBoolean,
+  loadError: optional(shape({ line: orNull(isWholeNumber) })),
+});
 
 /** The scalar fields of a `RaftNode` that user code may set. */
 const SCALARS: Readonly<Record<string, Check>> = {

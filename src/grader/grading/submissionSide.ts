@@ -86,8 +86,9 @@ function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: Sub
 }
 
 function traitsOf(text: string): SubmittedCodeCapabilities {
-  const { snapshots, savesByHand } = checkUserCode(text);
-  return { snapshots, savesByHand, keepsMore: javaScriptInspector.keepsMore?.(text) ?? false };
+  const { runs, slips, snapshots, savesByHand } = checkUserCode(text);
+  const keepsMore = javaScriptInspector.keepsMore?.(text) ?? false;
+  return { snapshots, savesByHand, keepsMore, ...(!runs && { loadError: { line: slips[0]?.line ?? null } }) };
 }
 
 /**

@@ -93,6 +93,8 @@ function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
     case 'notRun':
       return null;
     case 'notYet': {
+      const { loadError } = verdict;
+      if (loadError !== undefined) return `the code can’t run${loadError.line === null ? '' : `: an error in line ${loadError.line}`}`;
       const first = verdict.first && `first to fail: ${graderWords.titleOf(verdict.first).replace(/\.$/, '')}`;
       return verdict.needsSeed === true ? `${first} (with this seed, not with the editor’s)` : first;
     }

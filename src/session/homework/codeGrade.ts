@@ -2,8 +2,11 @@
 import type { CodeTestResult } from './codeHomework.ts';
 
 export type CodeGrade =
-  /** `needsSeed` means that the code passes with the editor's seed but fails with the teacher's. */
-  | (CodeTestResult & { readonly needsSeed?: true })
+  /**
+   * `needsSeed` means that the code passes with the editor's seed but fails with the teacher's. `loadError` means that it can't run
+   * at all.
+   */
+  | (CodeTestResult & { readonly needsSeed?: true; readonly loadError?: { readonly line: number | null } })
   | { readonly kind: 'outOfMemory' }
   /** The page was closed or crashed while this answer was running. */
   | { readonly kind: 'interrupted' }

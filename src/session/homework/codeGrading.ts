@@ -132,6 +132,9 @@ async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask
     if (report?.is === 'outOfMemory') return { kind: 'outOfMemory' };
     batch = await next;
     if (report === null) continue;
+    const { loadError } = report.traits;
+    // Tests of such code fail or pass by accident, and say nothing about Raft.
+    if (loadError !== undefined) return { kind: 'notYet', passed: 0, of: report.verdicts.length, first: null, loadError };
     const result = summarizeTestVerdicts(stage, request.code.text, report.verdicts);
     // The source can declare that it saves its own state and then undo that at run time, so check what the grader observed.
     return result.kind === 'passed' && stage === 'disk' && !report.traits.savesByHand ? { kind: 'evades', stage } : result;

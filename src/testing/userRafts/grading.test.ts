@@ -134,6 +134,18 @@ describe('a submission', () => {
     expect([Date.now() - began, start.alive]).toEqual([60_000, 0]);
   });
 
+  it.each([
+    ['a syntax error', 'vote', `function oops( {\n${WHOLE_RAFT}`, /^the code can’t run: an error in line \d+$/],
+    ['no handlers', 'vote', '// Sorry.', /^the code can’t run$/],
+    ['no handlers', 'disk', '// Sorry.', /^the code can’t run$/],
+  ] as const)('with %s passes no test of the part “%s”, and isn’t blamed for a rule', async (_, stage, code, note) => {
+    const verdict = (await gradeCodeAnswer({ ...task, stage }, code, { start: threads(), seed: 5 })) ?? expect.unreachable();
+    expect(verdict).toMatchObject({ kind: 'notYet', passed: 0, first: null });
+    const link = writeCodeAnswerLink({ task, name: 'Ann', code });
+    const row = parseClassCodeAnswers(link, null)?.rows[0] ?? expect.unreachable();
+    expect(writeRaftCourseWords.homework.note({ ...row, verdict })).toMatch(note);
+  });
+
   it('has to pass with the editor’s seed and with the teacher’s', async () => {
     // The first random number of S2 tells the seeds apart.
     const first = (seed: number): string =>
