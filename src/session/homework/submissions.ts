@@ -25,6 +25,8 @@ const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
 const FIRST_NAME = /^(first|given) ?name$/i;
 const LAST_NAME = /^(last|sur|family) ?name$/i;
+const ACCOUNT = /^(e-?mail( address)?|user ?name|login|(student|user) ?(id|number|no\.?))$/i;
+const EMAIL_ADDRESS = /^[^\s@]+@[^\s@]+$/;
 /** Marks a row or a column as the place of the teacher's task link. */
 const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lecturer|instructor)(?![\p{L}@])/iu;
 /** The number of characters that are examined to guess a table's separator. */
@@ -49,7 +51,7 @@ export function findSubmissions(text: string): FoundSubmissions {
 /** Returns a submission for each answer link in a table, and one for each student without any. `column` has the answers. */
 function submissionsFromTable(rows: readonly (readonly string[])[], column: number): FoundSubmissions {
   const head = findHeaderRow(rows, column);
-  const nameIn = nameReader(rows[head] ?? null, rows, column);
+  const nameIn = nameReader(findNameColumns(rows, head, column));
   const students = new Set(
     rows.filter((row, i) => i > head && !/^(?:```\w*)?$/.test(row.join('').trim()) && !isTeachersRow(row, nameIn(row))),
   );
@@ -135,7 +137,7 @@ function findHeaderRow(rows: readonly (readonly string[])[], links: number): num
   const isFilled = (row: readonly string[]): boolean =>
     !isTaskOnly(row[links]) && (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
   const hasNames = (row: readonly string[]): boolean =>
-    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME].some((head) => head.test(cell.trim())));
+    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME, ACCOUNT].some((head) => head.test(cell.trim())));
   return (
     [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ??
     (above.length === 0 || isTaskOnly(above[0]?.[links]) ? -1 : 0)
@@ -152,21 +154,27 @@ function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
   return max === 0 ? null : counts.lastIndexOf(max);
 }
 
-/**
- * Returns a function that reads the student's name from a row. If no header identifies a name column and the table has two
- * columns, the one without the links is used.
- */
-function nameReader(
-  head: readonly string[] | null,
-  rows: readonly (readonly string[])[],
-  links: number,
-): (row: readonly string[]) => string | null {
-  const named = (pattern: RegExp): number => head?.findIndex((cell) => pattern.test(cell.trim())) ?? -1;
-  const whole = named(WHOLE_NAME);
-  const width = widthOf(rows);
-  const columns = whole >= 0 ? [whole] : [named(FIRST_NAME), named(LAST_NAME)].filter((column) => column >= 0);
-  const [only] = columns.length === 0 && width === 2 ? [1 - links] : [];
-  const from = only === undefined ? columns : [only];
+/** Returns the columns that identify a student: by their headers if possible, and otherwise by their contents. */
+function findNameColumns(rows: readonly (readonly string[])[], head: number, links: number): number[] {
+  const others = Array.from({ length: widthOf(rows) }, (_, column) => column).filter((column) => column !== links);
+  const headed = (pattern: RegExp): number[] => others.filter((column) => pattern.test(rows[head]?.[column]?.trim() ?? '')).slice(0, 1);
+  const answers = rows.filter((row) => linksIn(row[links] ?? '', 'a').length > 0);
+  const hasStudentAddresses = (column: number): boolean => {
+    const cells = answers.map((row) => row[column]?.trim() ?? '');
+    // A column with a few addresses that repeat is more likely that of the teachers.
+    return cells.every((cell) => EMAIL_ADDRESS.test(cell)) && new Set(cells).size > cells.length / 2;
+  };
+  const choices = [
+    headed(WHOLE_NAME),
+    [...headed(FIRST_NAME), ...headed(LAST_NAME)],
+    others.length === 1 ? others : headed(ACCOUNT),
+    others.filter(hasStudentAddresses).slice(0, 1),
+  ];
+  return choices.find((columns) => columns.length > 0) ?? [];
+}
+
+/** Returns a function that reads the student's name from the columns `from` of a row. */
+function nameReader(from: readonly number[]): (row: readonly string[]) => string | null {
   // A row may consist of its link alone, which must not be taken for a name.
   return (row) =>
     from
