@@ -61,6 +61,17 @@ it('opens paused with the stage and the logs, and its controls move through the 
   expect(page.store.getState().playing).toBe(false);
 });
 
+it('plays a story with a clock again from its start, not on past its end', async () => {
+  const page = await openEmbed('?embed=1#scenario=first-election');
+  const event = () => page.first.store.getState().frame.eventCount;
+  const { end } = page.first.store.getState().story ?? expect.unreachable();
+  page.seekEnd();
+  await drawFramesUntil(() => event() === end.event && page.store.getState().pending === 0);
+  await clickIn(screen.getByRole('group', { name: 'Time' }), 'Play');
+  await drawFramesUntil(() => page.store.getState().playing);
+  expect(event()).toBeLessThan(end.event);
+});
+
 it('takes its panels, theme and autoplay from the address, and shows one cluster of a comparison', async () => {
   const page = await openEmbed('?embed=1&show=timeline,stage&theme=dark&autoplay=1#comparison=pre-vote');
   expect(panelNames()).toEqual(['Cluster', 'Timeline']);

@@ -19,13 +19,13 @@ import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { canPlaybackAdvance } from '../../../session/facts/clusterFacts.ts';
 import { clusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { storyPosition, storyOutlineRows, type StoryOutlineRow } from '../../../session/facts/story/storyFacts.ts';
-import { isPlaybackPastMoment, hasPlaybackReachedMoment } from '../../../session/facts/story/storyMoments.ts';
+import { isHomeworkRun, isPlaybackPastMoment, hasPlaybackReachedMoment } from '../../../session/facts/story/storyMoments.ts';
 import { EVENTS_MAX } from '../../../trace/inputLimits.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
 import type { Json } from '../../../trace/scenario.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { goToStoryMoment, togglePlayOrRestart } from '../../state/storyNavigation.ts';
+import { goToStoryMoment, restartStory, togglePlayOrRestart } from '../../state/storyNavigation.ts';
 import { waitUntilIdle } from '../driving/pageCalls.ts';
 
 /** Minimum interval between two `moment` messages, in real ms. */
@@ -95,7 +95,10 @@ export function reportStateToHost(host: HostWindow, page: PageController, words:
 export async function toggleEmbedPlayback(page: PageController): Promise<void> {
   if (page.store.getState().playing) return page.pause();
   await waitUntilIdle(page);
-  togglePlayOrRestart(page);
+  const state = page.first.store.getState();
+  // The full page would go on past the end of a story with a clock, but here the reader couldn't do anything there.
+  if (state.story !== null && isAtEnd(state) && !isHomeworkRun(state)) restartStory(page);
+  else togglePlayOrRestart(page);
   if (page.store.getState().playing) return;
   await waitUntilIdle(page);
   page.play();
