@@ -1,4 +1,5 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { EtcdCluster, type EtcdMember } from '../src/cli/bench/etcdCluster.ts';
@@ -15,10 +16,15 @@ test.afterEach(async () => {
   for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
 });
 
+function startCommand(port: string, ...args: string[]): ChildProcessWithoutNullStreams {
+  const command = spawn(process.execPath, [pathOf('tools/cli.mjs'), '--no-open', '--host', '127.0.0.1', '--port', port, ...args]);
+  cleanups.push(() => command.kill());
+  return command;
+}
+
 /** Starts `raft-playground`, and opens its page. */
 async function serve(page: Page, ...args: string[]): Promise<ChildProcessWithoutNullStreams> {
-  const command = spawn(process.execPath, [pathOf('tools/cli.mjs'), '--no-open', '--host', '127.0.0.1', '--port', '0', ...args]);
-  cleanups.push(() => command.kill());
+  const command = startCommand('0', ...args);
   let output = '';
   const address = await new Promise<string>((resolve, reject) => {
     command.stderr.on('data', (text) => (output += text));
@@ -94,6 +100,18 @@ test.describe('followed logs', { tag: '@full' }, () => {
     command.kill();
     await expect(page.getByRole('banner')).toContainText('Not connected');
     await expect(answer).toContainText('n2’s process ended.');
+  });
+
+  test('come from the next command on the port, also after the first one’s input has ended', async ({ page }) => {
+    const first = await serve(page, '-');
+    first.stdin.end(tailOutput('before'));
+    await expect(page.getByRole('banner')).toContainText('Ended');
+    first.kill();
+    await once(first, 'exit');
+    await expect(page.getByRole('banner')).toContainText('Not connected');
+    startCommand(new URL(page.url()).port, '-').stdin.write(tailOutput('before') + tailOutput('after'));
+    await expect(page.getByRole('banner')).toContainText('Live');
+    await expect(partsOf(page).node('n3, leader, term 3')).toBeVisible();
   });
 
   test('name no leader while the old one is down and no election has begun', async ({ page }) => {

@@ -10,8 +10,8 @@ const UPDATE_PAUSE_MS = 150;
 const RETRY_PAUSE_MS = 1000;
 
 /**
- * Yields each new state of the logs until they end, and null whenever the server can't be reached. The next version is requested
- * only after the last was handled, so a slow page skips versions instead of queueing them.
+ * Yields each new state of the logs, and null whenever the server can't be reached. It goes on after their end, because another
+ * command may take over the port. The next version is requested only after the last was handled, so a slow page skips versions.
  * @throws Error if the worker crashes
  */
 export async function* fetchLiveUpdates(): AsyncGenerator<CheckedLiveUpdate | null, void> {
@@ -36,7 +36,6 @@ export async function* fetchLiveUpdates(): AsyncGenerator<CheckedLiveUpdate | nu
       const body = await fetchUpdate(version);
       const update = body === null ? null : await check(body);
       yield update;
-      if (update?.status.hasEnded === true) return;
       version = update?.version ?? '';
       await new Promise((resolve) => setTimeout(resolve, update === null ? RETRY_PAUSE_MS : UPDATE_PAUSE_MS));
     }

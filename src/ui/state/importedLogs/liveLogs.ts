@@ -17,7 +17,7 @@ interface Following {
 
 let following: Following | undefined;
 
-/** Starts following, unless that has happened. It ends with the input, or when the user opens other logs. */
+/** Starts following, unless that has happened. It ends if the input isn't a log, or when the user opens other logs. */
 export function followLiveLogs(): Following {
   if (following !== undefined) return following;
   let resolveOpened: (isOpen: boolean) => void;
@@ -44,8 +44,9 @@ async function receiveUpdates(onShown: () => void): Promise<boolean> {
       onShown();
     }
     return false;
-  } finally {
+  } catch (error) {
     changeLiveState({ isConnected: false });
+    throw error;
   }
 }
 

@@ -7,7 +7,7 @@ import { returnToNow } from '../../../state/importedLogs/liveLogs.ts';
 import { useImportedLogWords } from '../../../state/language.tsx';
 import styles from './LiveStatus.module.css';
 
-const connectionOf = ({ latest, isConnected }: LiveLogsState) => (latest.status.hasEnded ? 'ended' : isConnected ? 'live' : 'lost');
+const connectionOf = ({ latest, isConnected }: LiveLogsState) => (isConnected ? (latest.status.hasEnded ? 'ended' : 'live') : 'lost');
 
 /** Says in the top bar whether lines can still arrive. Renders nothing for logs that aren't followed. */
 export function LiveBadge() {
