@@ -1,5 +1,6 @@
 /** Test helpers that import sample files and inline logs with the same code as the page and the command line, and summarise the results. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { runToCompletion } from '../base/resumable.ts';
 import { checkImportedTrace } from './checks/checkImportedTrace.ts';
 import type { LogCheckVerdict } from './checks/checkVerdict.ts';
@@ -15,7 +16,7 @@ export const decode: TextDecodeFunction = (bytes, encoding) => decoders.get(enco
 
 /** Returns the bytes of a file in `samples/`. */
 export function sampleBytes(name: string): Uint8Array {
-  return readFileSync(new URL(`./samples/${name}`, import.meta.url));
+  return readFileSync(join(import.meta.dirname, 'samples', name));
 }
 
 export function importSamples(...names: readonly string[]): ImportedTrace {

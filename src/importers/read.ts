@@ -192,8 +192,8 @@ function warnOfClockSkew(
   }
 }
 
-/** Matches the paths that say nothing about a node: a pipe from the shell's `<(…)`, and Docker's file for a container. */
-const GENERATED_PATH = /^\/(?:dev|proc\/self)\/fd\/\d+$|(?:[\da-f]{64}[\\/])?[\da-f]{64}-json$/;
+/** Matches the paths that say nothing about a node: a pipe from the shell's `<(…)`, a paste on the page, and Docker's file for a container. */
+const GENERATED_PATH = /^\/(?:dev|proc\/self)\/fd\/\d+$|^Pasted text(?: \(\d+\))?$|(?:[\da-f]{64}[\\/])?[\da-f]{64}-json$/;
 
 /**
  * Chooses each lane's label: the writer in front of its lines, else the name of its file, else that of an enclosing folder, else
@@ -235,7 +235,9 @@ function labelLanes(
   const scoped = (lane: number, name: string): string => (hasManyGroups ? `${lanes[lane]?.cluster} ${name}` : name);
   const ownNames = lanes.map(({ node }) => new Set([shared.nodeInfo(node).name ?? '']));
   const namesWithIds = lanes.map(({ node }) => new Set([shared.nodeInfo(node).name?.concat(` (${node.slice(0, 4)})`) ?? '']));
-  for (const namesOf of [writersOf, ...[-1, -2, -3, -4].map(partOfPath), ownNames, namesWithIds]) {
+  // A folder is useful as a label only when there are other nodes to distinguish.
+  const pathParts = lanes.length === 1 ? [-1] : [-1, -2, -3, -4];
+  for (const namesOf of [writersOf, ...pathParts.map(partOfPath), ownNames, namesWithIds]) {
     const usesByName = groupBy(
       namesOf.flatMap((names, lane) => Array.from(names, (name) => scoped(lane, name))),
       (name) => name,
@@ -248,8 +250,6 @@ function labelLanes(
       labels[lane] = name;
       taken.add(scoped(lane, name));
     });
-    // A path is useful as a label only when there are other nodes to distinguish.
-    if (lanes.length === 1 && namesOf !== writersOf) break;
   }
   return lanes.map(({ cluster, node }, i) => ({
     cluster,

@@ -162,8 +162,11 @@ function describeImportedEvent({ event, message, node, known, label }: ImportedE
       return message === null ? `${node} hands leadership over.` : describeMessage(message, event.receives !== null, label);
     case 'send':
     case 'receive':
-    case 'refusal':
-      return message === null ? `${node} refuses something${inTerm}.` : describeMessage(message, kind === 'receive', label);
+    case 'refusal': {
+      // A leader also logs its followers' refusals, so the event doesn't tell who refused.
+      const does = { send: 'sends a message', receive: 'receives a message', refusal: 'logs a refused or ignored message' }[kind];
+      return message === null ? `${node} ${does}${inTerm}.` : describeMessage(message, kind === 'receive', label);
+    }
     case 'tally':
     case 'note':
       return describeNote(event, node, label);
@@ -371,6 +374,7 @@ export const importedLogViewWords = {
         : `Your ${names.length} log files are closed: they’re too large to stay open when the page is reloaded. Choose them again to go on.`,
     choose: 'Choose files…',
   },
+  replacedByPaste: { text: 'The pasted lines replaced the logs that were open.', keep: 'Read them together' },
   troubles: 'About the text',
   showLine: 'Show the line',
   lanes: {

@@ -211,7 +211,7 @@ describe('the answers to why the leader was lost and why recovery took so long',
       'Why did the leader go? n3 lost its majority, so it stepped down. Probably n2 froze.',
       'n1 had been down for 25 s when the leader was lost. Its process had ended.',
       'Why did it take this long? An election needs two of three nodes. n3 was probably alone for 10 s.',
-      'n2 was probably frozen. It never timed out, as it would have in a partition, and it came back without a restart.',
+      'n2 was probably frozen. It didn’t time out meanwhile, as it would have in a partition, and it came back without a restart.',
     ]);
   });
 

@@ -82,6 +82,8 @@ interface StatementParts {
   /** The affected terms: `term 4` or `terms 4 to 9`. */
   readonly terms: string;
   readonly count: number;
+  /** True if `who` names several members. */
+  readonly isPlural: boolean;
   /** The sentences about a missing member. */
   readonly state: string;
   /** The time that repeated events cover: ` in 39 s`. Empty if it is unknown. */
@@ -89,11 +91,13 @@ interface StatementParts {
   readonly reason: VoteRefusalReason | undefined;
 }
 
-const formatRepeats = (count: number): string => (count > 99 ? 'again and again' : formatOccurrences(count));
+const MAX_COUNTED_REPEATS = 99;
+const formatRepeats = (count: number): string => (count > MAX_COUNTED_REPEATS ? 'again and again' : formatOccurrences(count));
 
-function formatAttempts({ count, within, term, terms }: StatementParts): string {
+/** Rivals in one term count as one attempt, so the number for several candidates is a lower bound. */
+function formatAttempts({ count, isPlural, within, term, terms }: StatementParts): string {
   if (count === 1) return term;
-  return ` ${formatRepeats(count)}${within}${term === '' ? '' : `, in ${terms}`}`;
+  return ` ${isPlural && count <= MAX_COUNTED_REPEATS ? 'at least ' : ''}${formatRepeats(count)}${within}${term === '' ? '' : `, in ${terms}`}`;
 }
 
 const refusals: Readonly<Record<VoteRefusalReason, (voters: string, candidate: string) => string>> = {
@@ -231,7 +235,7 @@ function reasonForState({ state, certain, alternatives, evidence, end }: MemberS
   if (state === 'sealed') return certain ? 'Its process ran, but waited for its keys.' : 'No line shows that it was unsealed meanwhile.';
   if (state === 'frozen')
     return has('silent') || has('lossUnreported')
-      ? 'It never timed out, as it would have in a partition, and it came back without a restart.'
+      ? 'It didn’t time out meanwhile, as it would have in a partition, and it came back without a restart.'
       : 'It reported the delay afterwards.';
   if (state === 'separated') return 'Its list of members had been replaced by force.';
   if (state === 'down') {
@@ -295,6 +299,7 @@ export function describeLeaderLossStatement({
     term: term === null ? '' : ` in term ${term}`,
     terms: (lastTerm ?? term) === term ? `term ${term}` : `terms ${term} to ${lastTerm}`,
     count: attempts ?? count,
+    isPlural: who.length > 1,
     reason,
     within: ms === null || ms < 1 ? '' : ` in ${formatDuration(ms)}`,
     state: span === undefined ? '' : describeMissingMember(span, ms ?? 0),

@@ -179,8 +179,9 @@ function asDown(evidence: EvidenceIndex, absence: EndedAbsence): Finding | undef
     // Connections also close in normal operation, and are then reopened at once.
     if (back !== undefined && until - since.at < silenceLimitMs(evidence)) return undefined;
     const costMajority = evidence.find('quorumLost', since.at, since.latest + silenceLimitMs(evidence, true)).length > 0;
+    const costLead = evidence.find('missed', since.at, since.latest + silenceLimitMs(evidence)).some(({ peer }) => peer === member);
     const wouldRepeat = evidence.parts.profile.reportsErrorsOnce !== true || !evidence.parts.unfiltered.has(since.by);
-    if (until - since.at > REFUSAL_DELAY_MS && wouldRepeat && !absence.isOverdueByRaft && !costMajority) return UNKNOWN;
+    if (until - since.at > REFUSAL_DELAY_MS && wouldRepeat && !absence.isOverdueByRaft && !costMajority && !costLead) return UNKNOWN;
   }
   const isRepeated = hadLeader && (refused.at(-1)?.at ?? 0) - (refused[0]?.at ?? 0) > SAME_FAILURE_MS;
   const isRefusalProof = evidence.parts.profile.runsWithoutListening !== true && refused.length > 0 && (closed.length > 0 || isRepeated);

@@ -9,7 +9,14 @@ import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } f
 import { summarizeElections } from './failedElections.ts';
 import { type ClusterHistory, allowForSecondCluster } from './forcedClusters.ts';
 import { estimateLeaderlessPeriod, isLeaderChangeUnlogged, type LeaderlessPeriod, findVotesForLeader } from './leaderGap.ts';
-import { isAboutVotes, isSlow, type LeaderChange, type LeaderLossStatement, type LossDiagnosis } from './leaderReport.ts';
+import {
+  isAboutVotes,
+  isSlow,
+  type LeaderChange,
+  type LeaderLossCause,
+  type LeaderLossStatement,
+  type LossDiagnosis,
+} from './leaderReport.ts';
 import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, electionAttempts } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
@@ -163,13 +170,7 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
     ),
     ...skippedTermStatements(context, gap),
     ...electionStatements(context, diagnosis),
-  ].map((each) =>
-    isSlow(delay) &&
-    (DELAY_KINDS.has(each.kind) || isAboutVotes(each)) &&
-    each.at >= context.noticed.at - (cause === 'disturbed' ? 0 : 1000)
-      ? { isAboutDelay: true, ...each }
-      : each,
-  );
+  ].map((each) => (isSlow(delay) && explainsDelay(context, cause, each) ? { isAboutDelay: true, ...each } : each));
   // A win in whole seconds is dated by the next precise line, so it came before a statement with the same time.
   const isDatedLate = ({ kind }: LeaderLossStatement): boolean => kind === 'elected' && next !== undefined && next.proof.at < until;
   const byQuestion = went.toSorted(
@@ -195,6 +196,16 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
     delay,
     wasnt: [...wasnt, ...(isIntended ? [] : ruledOutStatements(context, diagnosis))],
   };
+}
+
+/** Returns whether a statement is about the wait for a new leader, rather than about the loss of the old one. */
+function explainsDelay({ noticed, until, states }: plain.LeaderLossFacts, cause: LeaderLossCause, statement: LeaderLossStatement): boolean {
+  const { kind, at, who } = statement;
+  // A restart after the outage only confirms that the old leader's process had ended.
+  if (kind === 'restarted' && at > until) return false;
+  // A member that was frozen at the loss times out only after it has woken.
+  if (kind === 'missed') return at > noticed.latest && who.every((member) => states.absenceAt(member, noticed.latest)?.state === 'frozen');
+  return (DELAY_KINDS.has(kind) || isAboutVotes(statement)) && at >= noticed.at - (cause === 'disturbed' ? 0 : 1000);
 }
 
 /** Returns whether someone asked for a change: by a stop, a transfer or a removal. */

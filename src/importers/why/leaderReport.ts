@@ -439,6 +439,14 @@ export function remarksBeside({ remarks }: LeaderChangeReport, change: LeaderCha
   return remarks.filter((remark) => !isMade(remark));
 }
 
+/** Returns the details that are shown with a change. They come from the lines around the main change, so any other has none. */
+export function detailsBeside(
+  { details, changes, main }: LeaderChangeReport,
+  change: LeaderChange | undefined,
+): readonly LeaderLossStatement[] {
+  return change === undefined || change === changes[main] ? details : [];
+}
+
 export const isAboutSecondCluster = ({ kind }: LeaderLossStatement): boolean => kind === 'twoClusters' || kind === 'bothForced';
 
 /** Returns the forced cluster that a node was in at `time`, if any. Its terms can't be compared with those of the old cluster. */

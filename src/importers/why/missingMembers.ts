@@ -343,8 +343,10 @@ export function missingMemberStatements(
     };
     return [statement];
   });
+  // A return that isn't a restart means nothing to the reader unless the absence is named.
+  const isTold = ({ member, end }: MemberStateSpan): boolean => end?.kind !== 'returned' || named.some(({ who }) => who.includes(member));
   const returns = isSlow(delay)
-    ? missing.flatMap(({ end }) => (end !== null && end.at <= until ? { isAboutDelay: true, ...end } : []))
+    ? missing.filter(isTold).flatMap(({ end }) => (end !== null && end.at <= until ? { isAboutDelay: true, ...end } : []))
     : [];
   // A member that restarts without finding a leader reports that only after an election timeout.
   const restartsSince = (member: string): LogTimeMs => {

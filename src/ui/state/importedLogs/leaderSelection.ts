@@ -6,6 +6,7 @@ import {
   type LeaderChangeReport,
   type LeaderLossStatement,
   remarksBeside,
+  detailsBeside,
 } from '../../../importers/why/leaderReport.ts';
 import { mostSevereLeaderReport } from '../../../importers/why/severity.ts';
 
@@ -37,7 +38,9 @@ function omitMiddle(statements: readonly LeaderLossStatement[]): readonly Leader
 export function listShownStatements({ report, change }: LeaderChangeSelection): LeaderLossStatement[] {
   const first = change !== undefined || report.twoLeaders.length > 0 || report.firstLeader === null ? [] : [report.firstLeader];
   const own = change === undefined ? [] : [change.went, change.wasnt];
-  return [first, report.twoLeaders, ...own, report.closeCalls, remarksBeside(report, change), report.details].flatMap(omitMiddle);
+  return [first, report.twoLeaders, ...own, report.closeCalls, remarksBeside(report, change), detailsBeside(report, change)].flatMap(
+    omitMiddle,
+  );
 }
 
 /** Returns the shown statements that cite lines of the imported logs, in the order in which they are numbered. */

@@ -9,6 +9,7 @@ import {
   type LeaderChangeReport,
   type LeaderLossStatement,
   remarksBeside,
+  detailsBeside,
 } from '../../../../importers/why/leaderReport.ts';
 import { groupChangesByCause } from '../../../../importers/why/severity.ts';
 import { summarizeLogLine } from '../../../../session/importedLogs/lineSummaries.ts';
@@ -276,7 +277,7 @@ export function LeaderReportView({ choice }: { choice: LeaderChangeSelection }) 
       ))}
       {section(words.sections.wasnt, change?.wasnt ?? [])}
       {closeCalls.length > 0 && <CloseCalls choice={choice} />}
-      {section(words.sections.looked, [...remarksBeside(report, change), ...report.details])}
+      {section(words.sections.looked, [...remarksBeside(report, change), ...detailsBeside(report, change)])}
       <OpenQuestions choice={choice} />
       <TimeoutExperimentOffer choice={choice} />
     </section>
