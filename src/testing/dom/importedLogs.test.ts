@@ -3,13 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { loadExcerpts } from '../../importers/read.testkit.ts';
+import { showSimulationBesideLogs } from '../../ui/state/importedLogs/importedLogsStore.ts';
 import { screenStore } from '../../ui/state/mode.ts';
-import { dropFiles } from './support/fileTransfers.ts';
+import { dropFiles, pasteText } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
 import { provideWebWorkers } from './support/webWorkers.ts';
 import { findDialog, textOf, topBar } from './support/queries.ts';
 import { clickIn, openMenu, replaceText, user } from './support/input.ts';
-import { openPage } from './support/page.tsx';
+import { openPage, settle } from './support/page.tsx';
 
 /** In these logs n1 leads term 2 and is killed, n3 leads term 3 and hands over to n1, and then all nodes stop. */
 function etcdLogs(...names: string[]): Record<string, string> {
@@ -99,6 +101,43 @@ it('returns to the logs from the experiment that they offered, but not from one 
   expect(screenStore.getState()).toBe('numbers');
   await clickIn(topBar(), 'Leave');
   expect(screenStore.getState()).toBe('run');
+});
+
+it('shows the report on new logs in place of the run beside the old ones', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles(etcdLogs('n1.log', 'n2.log', 'n3.log'));
+  const report = await shownPart('Why the leader changed');
+  showSimulationBesideLogs();
+  await settle();
+  expect(report.isConnected).toBe(false);
+  await dropFiles(etcdLogs('n2.log'));
+  await drawFramesUntil(() => textOf(topBar()).includes('n2.log'));
+  expect(screen.queryByLabelText('Why the leader changed')).not.toBeNull();
+});
+
+it('shows the details of the main change only while that one is selected', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles(Object.fromEntries(loadExcerpts('etcdRepeatedFaults.txt').get('one-fault-after-another')?.slice(1, 2) ?? []));
+  const report = await shownPart('Why the leader changed');
+  expect(textOf(report)).toContain('What else the lines show');
+  await clickIn(within(report).getByLabelText('Changes of leader'), /handed over/);
+  expect(textOf(report)).not.toContain('What else the lines show');
+});
+
+it('offers to read pasted lines together with the logs that they replace', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  const [first = '', second = ''] = Object.values(etcdLogs('n1.log', 'n2.log'));
+  await pasteText(first);
+  await shownPart('Why the leader changed');
+  expect(screen.queryByText('Read them together')).toBeNull();
+  await pasteText(second);
+  await drawFramesUntil(() => screen.queryByText('Read them together'));
+  await user.click(screen.getByText('Read them together'));
+  await drawFramesUntil(() => textOf(topBar()).includes('2 log files'));
+  expect(nodes().map((label) => label?.split(',')[0])).toEqual(expect.arrayContaining(['n1', 'n2']));
 });
 
 it('reads an unknown format with an expression, shows its violation, and moves through its lines', async () => {

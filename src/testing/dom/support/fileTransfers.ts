@@ -1,4 +1,4 @@
-/** Moves files into and out of the page: by dropping them, and as downloads. */
+/** Moves files into and out of the page: by dropping or pasting them, and as downloads. */
 import { fireEvent, screen } from '@testing-library/dom';
 import { vi } from 'vitest';
 import { settle } from './page.tsx';
@@ -11,6 +11,13 @@ const toFiles = (files: TextFiles): File[] => Object.entries(files).map(([name, 
 export async function dropFiles(files: TextFiles): Promise<void> {
   const dataTransfer = { files: toFiles(files), items: [], types: ['Files'], getData: () => '' };
   fireEvent(screen.getByRole('main'), Object.assign(new Event('drop', { bubbles: true, cancelable: true }), { dataTransfer }));
+  await settle();
+}
+
+/** Pastes text on the page, outside any field. */
+export async function pasteText(text: string): Promise<void> {
+  const clipboardData = { files: [], items: [], getData: () => text };
+  fireEvent(document.body, Object.assign(new Event('paste', { bubbles: true, cancelable: true }), { clipboardData }));
   await settle();
 }
 

@@ -10,7 +10,8 @@ import { isPng, extractRunFromImage } from '../../../session/links/runInImage.ts
 import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
 import { openRunWithView } from '../../../session/page/savedView.ts';
 import { openUrlHash } from './routes.ts';
-import { prepareLogImport } from '../../state/importedLogs/importLogFiles.ts';
+import { importedLogsStore } from '../../state/importedLogs/importedLogsStore.ts';
+import { importLogFiles, prepareLogImport } from '../../state/importedLogs/importLogFiles.ts';
 import { gradePastedAnswers } from '../../state/homework/openHomework.ts';
 import { loadWords } from '../../state/language.tsx';
 import { downloadEditor } from '../../state/lazyModes.ts';
@@ -36,7 +37,7 @@ export async function findNonScenarioOpener(page: PageController, files: readonl
     (await savedRunOpener(page, first, name)) ??
     (await experimentOpener(page, first, name)) ??
     (await answersOpener(first)) ??
-    (await prepareLogImport(files)) ??
+    (await logsOpener(page, files)) ??
     labReportOpener(page, files)
   );
 }
@@ -103,6 +104,21 @@ async function experimentOpener(page: PageController, file: File, name: string):
     return null;
   const { openExperimentFile } = await import('../../state/experiments/experimentStore.ts');
   return () => openExperimentFile(page, name, text);
+}
+
+/** New logs replace the open ones. Only one log can be pasted at a time, so a paste comes with an offer to keep the others too. */
+async function logsOpener(page: PageController, files: readonly File[]): Promise<FileOpener | null> {
+  const startImport = await prepareLogImport(files);
+  if (startImport === null) return null;
+  const importAndOffer = async (): Promise<void> => {
+    const { request: earlier } = importedLogsStore.getState();
+    await startImport();
+    const [first, { replacedByPaste }] = await Promise.all([loadWords('first'), loadWords('foreign')]);
+    const [opened] = importedLogsStore.getState().request?.files ?? [];
+    if (earlier === null || opened !== files[0] || opened?.name !== first.files.pasted) return;
+    page.notify('info', replacedByPaste.text, { label: replacedByPaste.keep, run: () => void importLogFiles([...earlier.files, opened]) });
+  };
+  return () => void importAndOffer();
 }
 
 /** If the files are only reports of `raft-playground lab`, their opener asks for the trace. */

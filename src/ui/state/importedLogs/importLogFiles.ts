@@ -135,19 +135,19 @@ const PREVIEW_LINES = 3;
  */
 export async function importLogFiles(files: readonly File[]): Promise<boolean> {
   const start = await prepareLogImport(files);
-  start?.();
+  void start?.();
   return start !== null;
 }
 
 /** Unpacks the files, and returns a function that starts importing them. Returns null if none of them is a log or an archive. */
-export async function prepareLogImport(brought: readonly File[]): Promise<(() => void) | null> {
+export async function prepareLogImport(brought: readonly File[]): Promise<(() => Promise<void>) | null> {
   const unpacked = await unpackArchives(brought.map((file) => ({ name: file.name, blob: file })));
   const from = commonFolder(unpacked.map(({ name }) => name)).length;
   const all = unpacked.map(({ name, blob }) => (blob instanceof File && from === 0 ? blob : new File([blob], name.slice(from))));
   const { files, lab } = await separateLabReport(all);
   const logs = await Promise.all(files.map(isLog));
   if (!logs.includes(true) && files.every(({ name }, i) => name === brought[i]?.name)) return null;
-  return () => void read({ files, choices: files.map(() => ({})), range: null, lab });
+  return () => read({ files, choices: files.map(() => ({})), range: null, lab });
 }
 
 /** Lists the dropped files, including those inside dropped folders. Each is named by its path. */

@@ -172,6 +172,7 @@ export function openParsedLogs(read: LogImportData, wanted: PageLogRequest): voi
     tab: isAnswered ? 'leader' : 'verdicts',
     panel: null,
     leaderSelection: answer,
+    showsRun: false,
     selectedLine: place === undefined || place === null ? { file: 0, line: 1 } : { file: place.file, line: place.line },
   });
   if (isAnswered) updateLeaderChangeSelection({});
