@@ -22,7 +22,8 @@ export function quorumSizesOfNode({ observed, setup }: Simulation, { node, bugs 
 
 function sizesOf(rules: Rules, nodeCount: number): number[] | null {
   if (rules.quorumSize === paperRules.quorumSize) return null;
-  return [1, ...Array.from({ length: nodeCount }, (_, i) => rules.quorumSize(i + 1))];
+  // With a size of 0 nothing is ever committed, so it isn't "enough".
+  return [1, ...Array.from({ length: nodeCount }, (_, i) => rules.quorumSize(i + 1) || paperRules.quorumSize(i + 1))];
 }
 
 /** Returns null if the user's rule fails. The node reports that error when it calls the rule itself. */

@@ -83,6 +83,13 @@ describe('if the user’s rule asks for all nodes', () => {
   });
 });
 
+it('doesn’t call a single copy a majority if the user’s rule returns 0', async () => {
+  const player = await openFourNodes(userRule('return 0;'));
+  await campaign(player, 'S1');
+  expect(player.page.node('S1')).toMatchObject({ role: 'leader', commitIndex: 0 });
+  expect(player.text.body).not.toContain('counts a majority');
+});
+
 it('counts by each candidate’s own bugs', async () => {
   const player = await openFourNodes({});
   await player.give({ type: 'crash', node: 'S1' });
