@@ -138,6 +138,7 @@ it('offers to read pasted lines together with the logs that they replace', async
   await user.click(screen.getByText('Read them together'));
   await drawFramesUntil(() => textOf(topBar()).includes('2 log files'));
   expect(nodes().map((label) => label?.split(',')[0])).toEqual(expect.arrayContaining(['n1', 'n2']));
+  expect(textOf(screen.getByLabelText('The lines behind it'))).toMatch(/Pasted text:\d+.*Pasted text \(2\):\d+/);
 });
 
 it('reads an unknown format with an expression, shows its violation, and moves through its lines', async () => {

@@ -116,7 +116,12 @@ async function logsOpener(page: PageController, files: readonly File[]): Promise
     const [first, { replacedByPaste }] = await Promise.all([loadWords('first'), loadWords('foreign')]);
     const [opened] = importedLogsStore.getState().request?.files ?? [];
     if (earlier === null || opened !== files[0] || opened?.name !== first.files.pasted) return;
-    page.notify('info', replacedByPaste.text, { label: replacedByPaste.keep, run: () => void importLogFiles([...earlier.files, opened]) });
+    // Lines are cited by the name of their file.
+    const numbered = new File([opened], `${opened.name} (${earlier.files.length + 1})`);
+    page.notify('info', replacedByPaste.text, {
+      label: replacedByPaste.keep,
+      run: () => void importLogFiles([...earlier.files, numbered]),
+    });
   };
   return () => void importAndOffer();
 }
