@@ -102,7 +102,7 @@ test.describe('typing isn’t interrupted', { tag: '@full' }, () => {
     const editor = await openVoteStep(page);
     await goBackToCount(editor);
     const reply = await startOpening(page, 'reopen');
-    await editor.text.locator('.cm-line:has-text("// Answer with node.send") + .cm-line').click();
+    await editor.text.locator('.cm-line:has-text("voteGranted }).") + .cm-line').click();
     await page.keyboard.insertText('// Soon');
     const rerun = await holdRepliesTo(page, 'remake');
     await reply.release();

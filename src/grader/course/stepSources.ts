@@ -29,7 +29,8 @@ const stubBodies: Readonly<Record<string, string>> = {
   onRequestVoteReply: `// Keep the voters in node.votes, then call becomeLeaderIfElected(node).`,
   isMajority: `// node.peers has all nodes but me.`,
   onRequestVote: `const { from, term, lastLogIndex, lastLogTerm } = message;
-// Answer with node.send(from, { type: 'RequestVoteReply', term, voteGranted }).`,
+// Answer with node.send(from, { type: 'RequestVoteReply',
+//   term: node.currentTerm, voteGranted }).`,
   onMessage: `// The message's own handler runs after this.`,
   onCommand: `// An entry is { term, command }. onHeartbeatTimeout(node) sends to all peers.`,
   sendEntries: `// Send { type: 'AppendEntries', term, prevLogIndex, prevLogTerm, entries,

@@ -308,6 +308,15 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
       expectVoteDecision(c, 'S1', false);
       c.expectTerm(TESTED_NODE, 10);
     }),
+    defineSpecTestCase({ ...s2Behind, terms: { S1: 8, S2: 10 } }, (c) => {
+      c.connectOnly('S1', TESTED_NODE);
+      c.startElection('S1');
+      c.deliverInFlight();
+      // etcd ignores such a request.
+      if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
+      c.deliverInFlight();
+      c.expectTerm('S1', 10);
+    }),
   ],
   equalLogIsEnough: [
     voterLogCase([1, 2], [1, 2], true),

@@ -12,6 +12,7 @@ import { checkDeterminism } from '../../grader/lab/checkDeterminism.ts';
 import { specCasesByTest } from '../../grader/specTests/gradeSpecTests.ts';
 import { type CoursePart, courseParts, type SpecTestId, coursePartSpecTests, coursePartOfTest } from '../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../grader/testVerdict.ts';
+import { editReferenceRaft } from '../../userCode/code.testkit.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { MANUAL_SAVE_RAFT_SOURCE, MANUAL_SAVE_SNAPSHOT_RAFT_SOURCE, SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -71,6 +72,13 @@ describe('the grader passes a correct Raft', () => {
     const remarks = judged(raftsByCodingStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
     expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
   });
+});
+
+test('a refusal that repeats the candidate’s term fails among built-in nodes too, at its line', () => {
+  const text = editReferenceRaft("'RequestVoteReply', term: node.currentTerm", "'RequestVoteReply', term");
+  const failed = judged('', { code: { text, nodes: ['S2'] }, stages: ['vote'] }).verdicts.filter(({ status }) => status === 'failed');
+  expect(failed.map(({ test }) => test)).toEqual(['oldTermGetsNone']);
+  expect(text.split('\n')[(failed[0]?.finding?.line ?? 0) - 1]).toContain('RequestVoteReply');
 });
 
 describe('the expected test fails first for a Raft that', () => {

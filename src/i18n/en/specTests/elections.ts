@@ -53,6 +53,7 @@ export const electionTestWords: SpecTestWordsOfParts<'stand' | 'vote'> = {
     'S1 asks for votes in a later term than S2’s.',
     'S2 is a candidate, and S1 asks for votes in a later term.',
     'S2 asks for votes, and S1 replies from a later term.',
+    'S2 has won its election, and then S3’s refusal arrives from a later term.',
   ],
   firstGetsVote: [
     'The first candidate to ask in a term gets the vote.',
@@ -80,6 +81,7 @@ export const electionTestWords: SpecTestWordsOfParts<'stand' | 'vote'> = {
     'A request from an earlier term gets no vote.',
     'That election is over, and the node no longer knows how it voted there.',
     'S2 is in term 10, and S1 asks in term 9.',
+    'S1 asks in term 9. S2’s refusal has to carry S2’s own term, 10, so that S1 learns it.',
   ],
   equalLogIsEnough: [
     'A log that is as up to date as the voter’s gets the vote.',
