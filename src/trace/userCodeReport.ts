@@ -123,6 +123,7 @@ export type ExpectedReplyValue =
   | 'name'
   | 'inBody'
   | 'standardType'
+  | 'command'
   | 'role';
 
 /** The result of checking user source code, before any node runs it. */

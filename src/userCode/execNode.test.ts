@@ -273,6 +273,9 @@ const EMPTY_DATA = JSON.stringify({
 it.each([
   [{ reset_election_timer: true }, { kind: 'unknownReplyField', near: 'resetElectionTimer' }],
   [{ save: { voted_for: 'S2' } }, { kind: 'unknownReplyField', field: 'save.voted_for', near: 'save.votedFor' }],
+  [{ save: { term: 5 } }, { kind: 'unknownReplyField', field: 'save.term', near: 'save.currentTerm' }],
+  [{ apply: [{ term: 1, command: '{"set":["x","1"]}' }] }, { wanted: 'command' }],
+  [{ apply: [{ set: ['x', '1'] }] }, { wanted: 'command' }],
   [{ votedFor: 'S2' }, { kind: 'unknownReplyField', near: 'save.votedFor' }],
   [{ resetElectionTimer: 1 }, { wanted: 'boolean' }],
   [{ restore: {} }, { wanted: 'boolean' }],
@@ -285,7 +288,7 @@ it.each([
 });
 
 it('ignores a field of save that replaces no standard one', () => {
-  expect(replying({}, { save: { note: 1, votedFor: null, voted_for: null } }).diagnostic).toBeUndefined();
+  expect(replying({}, { save: { note: 1, term: 0, votedFor: null, voted_for: null } }).diagnostic).toBeUndefined();
 });
 
 describe('a program that applies entries later than it commits them', () => {

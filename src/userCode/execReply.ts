@@ -54,7 +54,9 @@ function unknownField(field: string, near: string | null): never {
 }
 
 /** Refuses `voted_for` or `VotedFor` in place of `votedFor`, which would look like a Raft that doesn't save. Other fields are ignored. */
-function checkSaveNames(save: object): void {
+function checkSaveNames(node: HandlerNode, save: UnvalidatedUserObject): void {
+  // `term` may be a field of the program's own, unless it holds a later term that would otherwise go unsaved.
+  if (!('currentTerm' in save) && Number(save['term']) > Number(node.currentTerm)) unknownField('save.term', 'currentTerm');
   for (const field in save) {
     if (SAVE_FIELDS.includes(field)) continue;
     const meant = SAVE_FIELDS.find((name) => name.toLowerCase() === field.replaceAll(/[_-]/g, '').toLowerCase());
@@ -81,6 +83,15 @@ function decodeCommand(text: unknown): Command {
   } catch {
     return null;
   }
+}
+
+/** Decodes `apply`. A value that holds no command is a no-op. A wrapped or parsed command is refused, since it would look like lost data. */
+function decodeApplied(apply: unknown): Command[] {
+  return listOf('apply', apply).map((value) =>
+    isRecord(value) && (decodeCommand(value['command']) ?? extractClientCommand(value)) !== null
+      ? badReply('an item of apply', value, 'command')
+      : decodeCommand(value),
+  );
 }
 
 export const encodeEntry = (entry: unknown): object => ({
@@ -135,7 +146,7 @@ function encodeOpaque(field: string, value: unknown): string {
 function applySave(node: HandlerNode, save: unknown): void {
   if (save === undefined || save === null) return;
   if (!isRecord(save)) badReply('save', save);
-  checkSaveNames(save);
+  checkSaveNames(node, save);
   const { currentTerm, votedFor, snapshot, logFrom, entries, extra } = save as UnvalidatedUserObject;
   if (currentTerm !== undefined) node.currentTerm = currentTerm;
   if (votedFor !== undefined) node.votedFor = votedFor;
@@ -173,7 +184,7 @@ export interface ReportedReplyFields {
 
 /** Applies the entries that a program replays when it starts. Those that a test has prepared as committed are applied already. */
 export function applyStartReply(node: HandlerNode, { commitIndex, apply }: UnvalidatedUserObject): void {
-  const applied = listOf('apply', apply).map(decodeCommand);
+  const applied = decodeApplied(apply);
   if (applied.length === 0 || node.commitIndex !== (node.snapshot?.lastIncludedIndex ?? 0)) return;
   node.commitIndex = commitIndex ?? inferCommitIndex(node, applied);
   for (const command of applied) node.apply(command);
@@ -187,7 +198,7 @@ export function applyReply(node: HandlerNode, answer: UnvalidatedUserObject, opa
   // The role can't be inferred: no other field shows when a node steps down.
   if (!reported.hasRole && node.currentTerm !== termBefore && isRecord(save) && save['votedFor'] === node.id)
     badReply('role', role, 'role');
-  const applied = listOf('apply', apply).map(decodeCommand);
+  const applied = decodeApplied(apply);
   node.role = role ?? node.role;
   node.commitIndex = commitIndex ?? (reported.hasCommitIndex ? node.commitIndex : inferCommitIndex(node, applied));
   if (isSet('restore', restore)) node.restore(node.snapshot);

@@ -61,6 +61,7 @@ it('kills a program that gives no answer', { timeout: 60_000 }, async () => {
 it('prints and saves the input that a failing program received', { timeout: 60_000 }, async () => {
   const { code, said } = await tested(program('console.log("{}")'), ['--stage', 'stand', '--runs', folder]);
   expect([code, said]).toEqual([1, expect.stringMatching(/→ \{"input":"electionTimeout".*\n {2}← \{\}/)]);
+  expect(said).toContain('count only once they are in a "save"');
   const saved = /< (.*\.jsonl)/.exec(said)?.[1] ?? '';
   expect(readFileSync(saved, 'utf8')).toMatch(/^\{"input":"start".*\n\{"input":"electionTimeout"/);
 });

@@ -109,11 +109,17 @@ function transcriptOf(runner: ExternalProgramAdapter, { run, event, node }: Test
   return node === null ? [] : runner.transcriptOf(run, event, node);
 }
 
+/** The mismatches that a program can also cause by keeping a change in its memory, where the tests can't see it. */
+const SAVED_STATE_MISMATCHES: ReadonlySet<TestFailureDetail['mismatch']['kind']> = new Set(['term', 'votedFor', 'log']);
+
 function formatLastLines(runner: ExternalProgramAdapter, { finding }: FailedTest): string {
   const lines = transcriptOf(runner, finding)
     .slice(-LINES_SHOWN)
     .map((line) => `  ${formatIoLine(line)}\n`);
-  return lines.length === 0 ? '' : `The last lines that ${finding.node} read (→) and wrote (←):\n${lines.join('')}`;
+  const note = SAVED_STATE_MISMATCHES.has(finding.mismatch.kind)
+    ? 'A node’s term, vote and log count only once they are in a "save".\n'
+    : '';
+  return lines.length === 0 ? '' : `The last lines that ${finding.node} read (→) and wrote (←):\n${lines.join('')}${note}`;
 }
 
 /** Returns the paths of a failed test's trace and report. Without `--runs`, it first saves them in a new temporary folder. */

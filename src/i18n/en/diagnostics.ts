@@ -35,6 +35,7 @@ const replyAdvice: Readonly<Record<ExpectedReplyValue, string>> = {
   name: 'It has to be a name of 1 to 64 characters.',
   inBody: 'An opaque message has only to, type and body.',
   role: 'The node has voted for itself, and has to report its role whenever that changes.',
+  command: 'It has to be the entry’s command alone, as the string that the node was given.',
   standardType: 'To use your own types, reply to start with "opaqueMessages": true.',
 };
 
