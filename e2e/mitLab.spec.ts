@@ -60,6 +60,15 @@ test.describe('a failed run of the MIT lab', { tag: '@full' }, () => {
     await expect(page.getByRole('option', { selected: true })).toContainText('S0 role=leader');
   });
 
+  test('of an external program keeps the lines of its stack trace, and offers no fields to check', async ({ page }) => {
+    const report = JSON.parse(sample(REPORT)) as { happened: object[] };
+    const happened = report.happened.map((step, i) => (i === 0 ? { ...step, text: 'Traceback:\n  line 3\nIndexError' } : step));
+    await Visitor.arrive(page);
+    await drop(page, { ...saved, [REPORT]: JSON.stringify({ ...report, happened, fields: [] }) });
+    await expect.poll(() => page.getByText('Traceback:').innerText()).toBe('Traceback:\n  line 3\nIndexError');
+    await expect(page.getByText('Check the fields')).toBeHidden();
+  });
+
   test('without a usable report is a plain trace, and the page says why', async ({ page }) => {
     await Visitor.arrive(page);
     await drop(page, { [REPORT]: sample(REPORT) });

@@ -63,7 +63,7 @@ function Steps({ report }: { report: LabReport }) {
               onClick={traceLine === null ? undefined : () => selectInLabReport(i)}
               ref={phone && selection === i ? scrollIntoView : null}
             >
-              <span className={styles.number}>{i + 1}</span> <span>{text}</span>
+              <span className={styles.number}>{i + 1}</span> <span className={styles.text}>{text}</span>
             </Step>
           </li>
         );
@@ -90,18 +90,20 @@ function Fields({ report: { fields, doubts } }: { report: LabReport }) {
         </p>
       ))}
       {paths.length > 0 && <p>{words.readFrom(paths)}</p>}
-      <details>
-        <summary>{words.fields.open}</summary>
-        <dl>
-          {fields.map(({ name, path }) => (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>{path}</dd>
-            </div>
-          ))}
-        </dl>
-        <p>{words.fields.correct}</p>
-      </details>
+      {fields.length > 0 && (
+        <details>
+          <summary>{words.fields.open}</summary>
+          <dl>
+            {fields.map(({ name, path }) => (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{path}</dd>
+              </div>
+            ))}
+          </dl>
+          <p>{words.fields.correct}</p>
+        </details>
+      )}
     </div>
   );
 }
