@@ -80,7 +80,8 @@ export const ruleDescriptions = {
   },
   countsAck: {
     section: 'P5.1',
-    sentence: 'A leader counts only replies from its own term, because a follower may have deleted entries since an earlier one.',
+    sentence:
+      'Only a leader counts replies, and only those from its own term, because a follower may have deleted entries since an earlier one.',
   },
   countsAckAfterRejoin: {
     section: 'raft-rs #571',

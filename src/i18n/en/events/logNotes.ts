@@ -117,8 +117,14 @@ export const replicationSentences = {
     full: say`${who} hasn’t heard from ${node(peer)} for ${formatMs(silentMs)}, so it sends its log again, starting with ${entry(to)}.`,
     numbers: `${formatMs(silentMs)} ≥ ${formatMs(timeoutMs)}`,
   }),
-  commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { who }) => {
+  commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { event, who }) => {
     const which = entries(from + 1, to);
+    // The note counts only the new voters. A leader leaves a joint configuration in the event that commits it.
+    if (copies !== null && event.notes.some((note) => note.what === 'configInForce' && note.values.before.votersOutgoing.length > 0))
+      return sentenceWithReason(
+        say`${who} commits ${which}`,
+        `a majority of both the old and the new voters has ${to === from + 1 ? 'it' : 'them'}`,
+      );
     if (copies !== null && needed !== null) {
       const held = say`${countWithNoun(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
       return sentenceWithReason(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);

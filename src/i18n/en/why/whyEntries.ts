@@ -50,14 +50,14 @@ export const entryAnswers: WhyAnswerBuilderTable<LogEntryWhyQuestions> = {
         ? []
         : say`Only ${stuck.left} of ${stuck.voters} ${stuck.half === 'voters' ? '' : 'voters of the '}${stuck.half} can reply, so ${node(leader)} can’t commit it now.`,
   }),
-  committed: ({ node: id, holders, majority, commitIndex, forgot, inOwnTerm, together, ...of }) => ({
+  committed: ({ node: id, holders, majority, hadOtherVoters, commitIndex, forgot, inOwnTerm, together, ...of }) => ({
     question: say`Why is ${named({ node: id, ...of })} committed?`,
     answer: say`${
       together?.terms
         ? say`It is from ${term(together.terms.term)}, so its own copies weren’t enough for ${node(together.by)}, the leader of ${term(together.terms.leaderTerm)}. But a majority saved ${entry(together.to)}, from the leader’s own term, and that commits every entry before it.`
         : majority === null
           ? say`A majority had it on disk when it was committed.`
-          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${describeMajority(majority)}. ${inOwnTerm === null ? 'A leader has committed it' : say`${node(inOwnTerm.by)} committed it in ${term(inOwnTerm.term)}, the entry’s own term`}. So no node can be elected leader without it, unless someone rewrites a disk.`
+          : say`${nodes(holders)} ${pluralize(holders.length, 'has', 'have')} it on disk, and ${describeMajority(majority)}${hadOtherVoters && majority !== 'joint' ? ' of today’s voters' : ''}. ${inOwnTerm === null ? 'A leader has committed it' : say`${node(inOwnTerm.by)} committed it in ${term(inOwnTerm.term)}, the entry’s own term`}. So no node can be elected leader without it, unless someone rewrites a disk.`
     }${commitIndex === null ? '' : say` ${node(id)} ${forgot ? 'knew that before its crash, but doesn’t keep it on disk' : 'itself doesn’t know yet'}: its commitIndex is ${commitIndex}.`}`,
     ...(together?.terms !== null
       ? {}

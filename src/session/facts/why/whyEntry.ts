@@ -225,6 +225,7 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
       ...entry,
       holders,
       majority: countVotes(config, (voter) => holders.includes(voter)).reached ? majority : null,
+      ...(remarks.length > 0 && { hadOtherVoters: true }),
       forgot: node.commitIndex < index && findEventBackward(events, frame.eventCount, knewIt) !== null,
       commitIndex: node.commitIndex >= index ? null : node.commitIndex,
       inOwnTerm: event?.node && committedTermAt(frame, then?.to ?? index) === term ? { by: event.node, term } : null,

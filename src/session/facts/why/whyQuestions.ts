@@ -294,6 +294,8 @@ export interface LogEntryWhyQuestions {
   committed: EntryBeingExplained & {
     holders: readonly NodeId[];
     majority: number | 'joint' | null;
+    /** Set if other voters than today's decided the commit. */
+    hadOtherVoters?: true;
     forgot: boolean;
     /** The leader that committed the entry in the entry's own term, if that is known. */
     inOwnTerm: Readonly<{ by: NodeId; term: Term }> | null;
