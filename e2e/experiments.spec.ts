@@ -235,6 +235,24 @@ for (const [id, label] of [
     await expect(page.getByText('Scroll sideways')).toBeVisible({ visible: id === 'commands-a-second' });
   });
 
+test('the label of a run’s downtime stays inside the timeline', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const experiment = { ...(builtInExperimentJson['rolling-restart'] as object), times: 143 };
+  // In this trial, the longest time without a leader is right at the start.
+  await Playground.openDefault(page, `./${experimentHash({ ...createExperimentInput(experiment), trial: { column: 4, number: 143 } })}`);
+  const label = page.locator('p > span', { hasText: 'without a leader, in all' });
+  await expect(label).toBeVisible();
+  await expect
+    .poll(() =>
+      label.evaluate((span) => {
+        const overlay = span.closest('div') as HTMLElement;
+        const clippedLeft = Number(/(\d+)px\)$/.exec(overlay.style.clipPath)?.[1]);
+        return span.getBoundingClientRect().left - overlay.getBoundingClientRect().left - clippedLeft;
+      }),
+    )
+    .toBeCloseTo(0, 0);
+});
+
 test('a changed question is shown as a table, linked, saved and opened again', { tag: '@full' }, async ({ page }) => {
   const fields = { ...smallExperiment.fields, preVote: { label: 'PreVote', value: false } };
   const playground = await Playground.openDefault(page, `./${experimentHash(createExperimentInput({ ...smallExperiment, fields }))}`);

@@ -224,3 +224,10 @@ describe('incidents in which a timeout was changed', () => {
     expect(at(2000).never).toBe(0);
   });
 });
+
+it('counts a hand-over that succeeds after its request has timed out', () => {
+  const experiment = assertDefined(builtInExperiment('rolling-restart'), 'the experiment');
+  const plan = planExperiment(experiment, { nodes: 5, roundTripMs: 500, unreachableMs: 0 }, null);
+  const column = plan.columns.findIndex(({ label }) => label === 'hand-over');
+  expect(runTrial(plan, column, 389).reason).toMatchObject({ handedOver: 2, stopped: 0 });
+});

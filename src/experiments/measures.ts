@@ -281,7 +281,8 @@ function rollingRestart(trial: TrialCluster): TrialMeasurement {
     if (settings.handOver && trial.leader()?.id === node) {
       // Hand over to the node that was restarted last, so that it won't have to hand over again.
       trial.apply({ type: 'transfer', from: node, to: assertDefined(order.at(at - 1), 'another node') });
-      if (awaitLastRequest(trial).status === 'ok') reason.handedOver += 1;
+      // On a slow network the request can time out although the successor takes over.
+      if (awaitLastRequest(trial).status === 'ok' || trial.leader()?.id !== node) reason.handedOver += 1;
     }
     if (trial.leader()?.id === node) reason.stopped += 1;
     trial.apply({ type: 'crash', node });

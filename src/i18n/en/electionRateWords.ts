@@ -53,7 +53,12 @@ export function describeElectionRate(plan: ExperimentPlan, result: ExperimentRes
       : '';
   if (figure === 0) {
     const forecast = lossPercent > 0 || (trippedByStalls && stallsPerDay > 0) ? 'these runs had no elections' : 'expect no elections';
-    return { forecast, observed: `no election in ${time}`, evidence: unseen.trim() };
+    if (afterStalls === 0 || stallsPerDay > 0) return { forecast, observed: `no election in ${time}`, evidence: unseen.trim() };
+    return {
+      forecast: `${forecast} without a stall`,
+      observed: `no election in ${time} without a stall`,
+      evidence: `Each run ends with a stall. The elections after it don’t count, because you have 0 stalls a day.${unseen}`,
+    };
   }
   const observed = [
     ...(afterStalls > 0 && stallsPerDay > 0 ? [`${counted(afterStalls, 'election')} in ${counted(dots, 'stall')}`] : []),

@@ -103,3 +103,18 @@ it('says of exported flags where each input came from, and that the trials had a
   expect(notes).toMatch(/nodes: \d \(from your logs\); round trip: [^;]* \(preset\);.* \(assumed\)/);
   expect(notes).toContain('The trials had a heartbeat of 1,500 ms');
 });
+
+it('doesn’t deny the elections after the simulated stall if the cluster has no stalls', () => {
+  const text = adviceFor('elections-a-day', { lossPercent: 20, stallsPerDay: 0 }, 'etcd', () => ({ elections: 1, tally: [0, 5000] }));
+  expect(text).toContain('these runs had no elections without a stall. Each run ends with a stall. The elections after it don’t count');
+});
+
+it('names the timeout that it warns of, which needn’t be the one in the headline', () => {
+  const [plan, result] = resultOf('elections-a-day', {}, 'etcd', () => ({ tally: [0, 5000] }));
+  expect(experimentWords.warnings(plan, result).join(' ')).toMatch(/A timeout of \d{3} ms is far below etcd’s default/);
+});
+
+it('counts the writes that slow nodes never commit, instead of giving their time as “never”', () => {
+  const text = adviceFor('slow-nodes', {}, null, ({ slowNodes }) => ({ ms: slowNodes > 1 ? null : 20 }));
+  expect(text).toContain('With 2 slow nodes, nothing is committed in 200 of 200 writes.');
+});

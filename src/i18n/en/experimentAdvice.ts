@@ -186,14 +186,15 @@ const ADVICE: {
       detail: `${evidence} ${calm}${cost}${risk} With a longer timeout, the nodes also take longer to notice a real crash.`.trim(),
     };
   },
-  slowNodes(given, { plan, at, figures }) {
+  slowNodes(given, { plan, at, figures, unfinished }) {
     const { slowNodes, nodes: all, slowFirst } = assertDefined(plan.columns[given.column], 'the column').settings;
     const none = slowFirst === 'leader' ? 'A slow leader slows down every write.' : 'No node may be slow.';
     const others = [...(given.column === 0 ? [] : [0]), ...(given.next === null ? [] : [given.next])];
     const more = others
-      .map(
-        (place) =>
-          ` With ${describePlotColumn(plan, place)} it’s ${formatMeasuredTime(at(place).half)} and ${formatMeasuredTime(at(place).p95)}.`,
+      .map((place) =>
+        at(place).p95 === null
+          ? ` With ${describePlotColumn(plan, place)}, ${unfinished(place)}.`
+          : ` With ${describePlotColumn(plan, place)} it’s ${formatMeasuredTime(at(place).half)} and ${formatMeasuredTime(at(place).p95)}.`,
       )
       .join('');
     const rise = describeRise(at(0), at(given.column));
@@ -211,7 +212,7 @@ const ADVICE: {
       detail: `With ${describePlotColumn(plan, given.column)}, ${figures(given.column)}.${more}`,
     };
   },
-  best: (given, { plan, dots, at, name, figures }) =>
+  best: (given, { plan, dots, at, name, figures, unfinished }) =>
     given.column === 0
       ? {
           headline: `Nothing here does much better than ${describePlotColumn(plan, 0)}.`,
@@ -222,7 +223,7 @@ const ADVICE: {
             belowMinimum(plan, given.column) === ''
               ? `Take ${plan.question.varies.length === 0 ? name(given.column) : describePlotColumn(plan, given.column)}.`
               : `Nothing here does much better than ${describePlotColumn(plan, given.column)}.${belowMinimum(plan, given.column)}`,
-          detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${describePlotColumn(plan, 0)} it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}.`,
+          detail: `Half of the ${dots} then cost ${formatMeasuredTime(at(given.column).half)} or less, and 95 of 100 cost ${formatMeasuredTime(at(given.column).p95)} or less. With ${describePlotColumn(plan, 0)}${at(0).p95 === null ? `, ${unfinished(0)}` : ` it’s ${formatMeasuredTime(at(0).half)} and ${formatMeasuredTime(at(0).p95)}`}.`,
         },
   freshRead(given, { plan, at }) {
     const { column: fresh } = given;

@@ -93,7 +93,7 @@ export function listRecommendedConfigRisks({
       : []),
     ...(isFarBelowDefault
       ? [
-          `This timeout is far below ${system}’s default. It outlasts stalls of up to ${own}, while the default outlasts ${usual}. Try it under peak load first.${ticks}`,
+          `A timeout of ${ms(timeoutMs)} is far below ${system}’s default. It outlasts stalls of up to ${own}, while the default outlasts ${usual}. Try it under peak load first.${ticks}`,
         ]
       : []),
     ...(system === 'TiKV' && timeoutMs !== defaultMs

@@ -89,7 +89,7 @@ export function explainExperimentTrial(reason: TrialDurationExplanation, ms: num
         handedOver > 0 ? say`The leader handed over ${times(handedOver)} before it was stopped.` : [],
         stopped > 0 ? say`The leader was stopped ${times(stopped)}, and the others had to wait for a timeout.` : [],
         disturbedBy.length > 0 ? say`${nodes(disturbedBy)} heard no leader after the restart, raised the term and deposed the leader.` : [],
-        stopped + handedOver + disturbedBy.length === 0 ? say`No node led at the moment when it was stopped.` : [],
+        stopped + handedOver + disturbedBy.length === 0 ? say`None of the nodes was the leader when its turn came.` : [],
       ]);
     }
     case 'read': {

@@ -188,3 +188,11 @@ describe('a node that isn’t a plain voter', () => {
     expect(view(1, { entries: makeEntries([1]) }).compacted).toBeNull();
   });
 });
+
+it('doesn’t call a node slow that only waits for a disk of normal speed', () => {
+  const isSlow = (settings: NonNullable<NodeFrame['slow']>['settings']): boolean => {
+    const node = { ...makeNodeFrame('S1'), slow: { settings, stall: null } };
+    return buildNodeDisplayData(makeFrame([node]), node, null).slow;
+  };
+  expect([isSlow({ waitsForDisk: true }), isSlow({ waitsForDisk: true, fsyncMs: [100, 200] })]).toEqual([false, true]);
+});

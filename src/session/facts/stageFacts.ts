@@ -98,7 +98,8 @@ export function buildNodeDisplayData(frame: Frame, node: NodeFrame, pausedAt: Vi
     term: node.currentTerm,
     stopped: form === 'crashed' && node.error !== null,
     clockRate: node.clockRate,
-    slow: Object.keys(node.slow?.settings ?? {}).length > 0,
+    // Waiting for a disk of normal speed is how etcd works, and doesn't make a node slow.
+    slow: Object.keys(node.slow?.settings ?? {}).some((setting) => setting !== 'waitsForDisk'),
     doing: activityOf(frame, node, form, membership),
     timer: timerOf(node, form, pausedAt),
     pips: form === 'candidate' || form === 'preCandidate' ? voteIndicatorsOf(node) : [],

@@ -93,7 +93,10 @@ export function MeasuredSpans({ trial }: { trial: ReplayableTrial }) {
   const spans = trial.spans.filter(([from, to]) => to > from);
   const longest = Math.max(...spans.map(([from, to]) => to - from));
   return createPortal(
-    <div className={styles.spans} style={{ clipPath: `inset(0 ${width - right}px 0 ${left}px)` }}>
+    <div
+      className={styles.spans}
+      style={{ clipPath: `inset(0 ${width - right}px 0 ${left}px)`, '--left': left, '--right': right } as CSSProperties}
+    >
       {spans.map(([from, to]) => (
         <p key={from} style={{ '--from': from, '--to': to, top: (lanes[0] ?? 0) - 20 } as CSSProperties}>
           {to - from === longest && <span>{words.span(plan, trial)}</span>}
