@@ -113,9 +113,9 @@ async function logsOpener(page: PageController, files: readonly File[]): Promise
   const importAndOffer = async (): Promise<void> => {
     const { request: earlier } = importedLogsStore.getState();
     await startImport();
-    const [first, { replacedByPaste }] = await Promise.all([loadWords('first'), loadWords('foreign')]);
     const [opened] = importedLogsStore.getState().request?.files ?? [];
-    if (earlier === null || opened !== files[0] || opened?.name !== first.files.pasted) return;
+    if (earlier === null || opened !== files[0] || opened?.name !== (await loadWords('first')).files.pasted) return;
+    const { replacedByPaste } = await loadWords('foreign');
     // Lines are cited by the name of their file.
     const numbered = new File([opened], `${opened.name} (${earlier.files.length + 1})`);
     page.notify('info', replacedByPaste.text, {
