@@ -78,6 +78,15 @@ it('passes neither of two students whose shared link could belong to either', as
   expect(JSON.parse(printed)).toMatchObject({ answers: [3, 2].map((sharedWith) => ({ passed: false, sharedWith })) });
 });
 
+it('doesn’t pass a student who sent another’s link', async () => {
+  const link = answerUrl(await makeAnswer(await makeTask(), 'Ada'));
+  const file = join(folder, 'borrowed.csv');
+  writeFileSync(file, `name,link\nFay,${link}\nAda,${link}`);
+  expect(await homework([file])).toMatchObject({ code: 1, printed: expect.stringContaining('1 of 2 passed') });
+  const { printed } = await homework([file, '--json']);
+  expect(JSON.parse(printed)).toMatchObject({ answers: [{ passed: false, duplicateOf: 3 }, { passed: true }] });
+});
+
 it('exits with 0 if each student’s best answer passes', async () => {
   const link = answerUrl(await makeAnswer(await makeTask(), 'Ada'));
   const file = join(folder, 'twice.csv');

@@ -35,13 +35,13 @@ const withDuplicates: readonly Handed[] = [
 
 it('counts a student once and a link once in the total', async () => {
   const { allPassed, log } = await graded('table', ...withDuplicates);
-  expect([allPassed, log.at(-1)]).toEqual([false, '\nTask: 1 of 2 passed\n']);
+  expect([allPassed, log.at(-1)]).toEqual([false, '\nTask: 1 of 3 passed\n']);
   expect(log.slice(1, -1).filter((line) => line.includes('passed'))).toHaveLength(1);
 });
 
 it('has as many “passed” in the CSV as in the total, and names the row that counts in JSON', async () => {
   const rows = (await graded('csv', ...withDuplicates)).log.slice(1).filter((line) => line.includes(','));
-  expect(rows.map((line) => line.split(',')[1])).toEqual(['passed', 'not counted', 'not counted', 'not counted', 'not yet']);
+  expect(rows.map((line) => line.split(',')[1])).toEqual(['passed', 'not counted', 'not counted', 'not their link', 'not yet']);
   const { log } = await graded('json', ...withDuplicates);
   const { answers } = JSON.parse(log.at(-1) ?? '') as { answers: { row: number; duplicateOf: number | null }[] };
   const first = answers[0]?.row;

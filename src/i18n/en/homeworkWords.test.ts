@@ -96,10 +96,26 @@ describe.each([runs, code])('a table of $kind', (homework) => {
       ['Al Müller', 'Muller Zoe', zoe],
     ])
       expect(grade('name,link', `${copier},${link}`, `${author},${link}`)).toMatchObject({
-        verdicts: ['not counted', 'passed'],
+        students: 2,
+        passed: 1,
+        invalid: 1,
+        verdicts: ['not their link', 'passed'],
         notes: [expect.stringMatching(/same link as row 3; the name in the link is/), ''],
       });
     expect(grade('name,link', `Fay,${unfinished}`, `Bob,${unfinished}`, `Bob,${bob}`).notes[0]).toContain('same link as row 3');
+  });
+
+  it('counts a student who sent another’s link once, by their own answer if there is one', () => {
+    expect(grade('name,link', `Fay,${bob}`, `Fay,${zoe}`, `Bob,${bob}`, `Zoë Müller,${zoe}`)).toMatchObject({
+      students: 3,
+      passed: 2,
+      verdicts: ['not their link', 'not counted', 'passed', 'passed'],
+    });
+    expect(grade('name,link', `Zoë,${bob}`, `Zoë,${zoe}`, `Bob,${bob}`)).toMatchObject({
+      students: 2,
+      passed: 2,
+      verdicts: ['not counted', 'passed', 'passed'],
+    });
   });
 
   it('credits nobody with a shared link if the names don’t decide', () => {

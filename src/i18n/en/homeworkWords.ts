@@ -7,7 +7,12 @@ import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts'
 import type { PassesByWaiting } from '../../session/homework/passesByWaiting.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
-import { type HomeworkResultRow, isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
+import {
+  type AuthorshipOutcome,
+  type HomeworkResultRow,
+  isCountedSubmission,
+  submissionOutcome,
+} from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
 import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
@@ -76,9 +81,13 @@ function copyNote({ same, mayBeCopied, verdict }: GradedSubmissionRow): string |
   return same.times ? `same ${count} at the same times as ${shortName(same.as)}` : `same ${count} as ${shortName(same.as)}`;
 }
 
-const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'] | 'toReview', string>> = {
+/** The verdict for a link that is another student's. */
+export const BORROWED_HOMEWORK_LABEL = 'not their link';
+
+const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'] | AuthorshipOutcome, string>> = {
   passed: 'passed',
   toReview: 'to review',
+  borrowed: BORROWED_HOMEWORK_LABEL,
   notYet: 'not yet',
   overLimit: 'over the limit',
   notAllowed: 'not allowed',
@@ -106,8 +115,9 @@ const rowVerdict = (row: GradedSubmissionRow): string =>
   isCountedSubmission(row) ? verdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 
 /** Explains that a homework submission duplicates another one. Null if it doesn't. */
-export function describeDuplicateHomework({ row, duplicateOf, sharedWith }: HomeworkResultRow): string | null {
+export function describeDuplicateHomework({ row, duplicateOf, sharedWith, borrowed }: HomeworkResultRow): string | null {
   if (duplicateOf === undefined) return sharedWith === undefined ? null : `same link as row ${sharedWith}`;
+  if (borrowed === 'only') return `same link as row ${duplicateOf.row}`;
   if (duplicateOf.row === row) return `${DUPLICATE_HOMEWORK_LABEL}: another link in this row counts`;
   return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
 }

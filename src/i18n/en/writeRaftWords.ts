@@ -16,7 +16,7 @@ import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
 import type { GradingSeedAndVersion } from '../../session/homework/codeGrade.ts';
 import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
 import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
-import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
+import { type AuthorshipOutcome, isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
@@ -25,6 +25,7 @@ import {
   describeHomeworkLinkName,
   describeHomeworkTaskRow,
   describeMissingHomework,
+  BORROWED_HOMEWORK_LABEL,
   DUPLICATE_HOMEWORK_LABEL,
 } from './homeworkWords.ts';
 import { capitalize, countWithNoun, spellNumber, node, requestNouns } from './nouns.ts';
@@ -72,9 +73,10 @@ function groupTally(tally: TestStatusCounts, size: number): string {
 
 const NOT_GRADED_LABEL = 'not judged';
 
-const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'] | 'toReview', string>> = {
+const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'] | AuthorshipOutcome, string>> = {
   passed: 'passed',
   toReview: 'to review',
+  borrowed: BORROWED_HOMEWORK_LABEL,
   notYet: 'not yet',
   evades: 'not yet',
   outOfMemory: 'not yet',

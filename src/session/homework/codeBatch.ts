@@ -104,7 +104,7 @@ export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<Co
     notYet: count('notYet', 'evades', 'outOfMemory'),
     toReview: count('toReview'),
     notJudged: count(...INCONCLUSIVE_GRADES),
-    invalid: count('otherTask', 'unreadable', 'missing'),
+    invalid: count('otherTask', 'unreadable', 'missing', 'borrowed'),
     notCounted: rows.length - kinds.length,
   };
 }

@@ -16,8 +16,10 @@ export interface HomeworkResultRow extends NamedSubmission, SubmissionMarks {
 
 /** What `markDuplicateSubmissions` adds to a row. It depends on the grades, so rows with code get it when they are displayed. */
 export interface SubmissionMarks {
-  /** The row that is counted in place of this one. Absent if this row is counted. */
+  /** The row whose answer is counted in place of this one's. */
   readonly duplicateOf?: DuplicateSubmissionRef;
+  /** Set if the link is another student's. It is `only` on one row of a student who sent nothing else, which keeps them in the totals. */
+  readonly borrowed?: 'only' | 'extra';
   /** Another student's row with the same link, if the names don't tell whose link it is. */
   readonly sharedWith?: number;
   /** Set if the teacher should check the name in the link. */
@@ -52,27 +54,39 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
     (row) => (row.name === null ? null : studentKeyOf(row)),
     (row) => 2 * rowPriority(row) + (otherAuthor(row) === undefined ? 1 : 0),
   );
+  const inTotals = new Set([...byStudent.keys()].map(studentKeyOf));
   return rows.map((row) => {
     const [own, other] = [ownRow(row), otherAuthor(row)];
+    const isOnlyAnswer = row.name !== null && !inTotals.has(studentKeyOf(row));
+    inTotals.add(studentKeyOf(row));
     const counted = (own === undefined ? other : byStudent.get(own)) ?? row;
     const same = row.link !== null && counted.link === row.link ? 'answer' : 'student';
     return {
       ...row,
       ...(counted !== row && { duplicateOf: { row: counted.row, same } }),
+      ...(own === undefined && { borrowed: isOnlyAnswer ? 'only' : 'extra' }),
       ...(own !== undefined && other !== undefined && { sharedWith: other.row }),
       ...((unexpected.has(row) || other !== undefined) && { hasUnexpectedName: true }),
     };
   });
 }
 
-/** Returns the kind of a row's verdict, or `toReview` if its answer passes but could be another student's. */
-export function submissionOutcome<Row extends HomeworkResultRow>({ verdict, sharedWith }: Row): Row['verdict']['kind'] | 'toReview' {
+/** The outcomes that depend on whose answer it is: `borrowed` if another student's, and `toReview` if it passes but could be another's. */
+export type AuthorshipOutcome = 'borrowed' | 'toReview';
+
+/** Returns the kind of a row's verdict, unless the answer may not be the student's own. */
+export function submissionOutcome<Row extends HomeworkResultRow>({
+  verdict,
+  sharedWith,
+  borrowed,
+}: Row): Row['verdict']['kind'] | AuthorshipOutcome {
+  if (borrowed !== undefined) return 'borrowed';
   return verdict.kind === 'passed' && sharedWith !== undefined ? 'toReview' : verdict.kind;
 }
 
 /** Returns whether a row from `markDuplicateSubmissions` is counted in the totals. */
-export function isCountedSubmission({ duplicateOf }: HomeworkResultRow): boolean {
-  return duplicateOf === undefined;
+export function isCountedSubmission({ duplicateOf, borrowed }: HomeworkResultRow): boolean {
+  return duplicateOf === undefined || borrowed === 'only';
 }
 
 /**
