@@ -12,6 +12,7 @@
  */
 import { assert, assertDefined } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
+import { isJoint } from '../raft/configAt.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
 import type { NodeStepEffects } from '../raft/contract.ts';
@@ -360,6 +361,8 @@ export class Simulation {
       applyNodeStepEffects(state, draft, slot, outcome);
       event.persist = outcome.persist;
       event.notes = outcome.notes;
+      const config = outcome.notes.find((note) => note.what === 'configInForce')?.values.before ?? slot.node?.config;
+      if (config !== undefined && isJoint(config)) event.isJoint = true;
       if (outcome.replies.length > 0) {
         resolveClientRequests(state, outcome.replies);
         event.replies = [...event.replies, ...outcome.replies];

@@ -66,6 +66,8 @@ export interface TraceEvent {
   readonly persist: readonly DiskWrite[];
   readonly replies: readonly ClientReply[];
   readonly notes: readonly Note[];
+  /** Set if the node began this step in a joint configuration. The `needed` and `copies` of its notes then cover only the new voters. */
+  readonly isJoint?: true;
   /** The client's step, in an event of kind `client`. */
   readonly client?: AutoClientStep;
   /** Set on a `pause` or `resume` that the simulation generated because the node is slow. */

@@ -7,9 +7,12 @@ export function createTraceHash(): IncrementalHashState {
   return createHash();
 }
 
-/** Adds the JSON of `event` to the hash. Renaming or reordering any field of an event changes the result. */
+/**
+ * Adds the JSON of `event` to the hash. Renaming or reordering any field of an event changes the result. `isJoint` is left out,
+ * because the hashes in existing links and scenarios don't include it.
+ */
 export function hashEvent(hash: IncrementalHashState, event: TraceEvent): void {
-  addTextToHash(hash, JSON.stringify(event));
+  addTextToHash(hash, JSON.stringify(event.isJoint ? { ...event, isJoint: undefined } : event));
 }
 
 /** Returns the hash of the events so far, as 16 hexadecimal digits. */

@@ -8,6 +8,7 @@ import { say, type RichText } from '../../text.ts';
 import { messageWithSender } from '../messageWords.ts';
 import { countWithNoun, formatMs, node, roleWord, term } from '../nouns.ts';
 import {
+  BOTH_MAJORITIES,
   sentenceWithReason,
   formatNumberComparison,
   formatLogEndComparison,
@@ -49,10 +50,11 @@ export const electionSentences = {
       say`${who} doesn’t start an election`,
       !voter ? describeWhyNoVoter(predecessor) : role === 'leader' ? 'it is already the leader' : `it is a ${roleWord(role)}`,
     ),
-  becameLeader: ({ term: of, votes, needed }, { who }) => {
+  becameLeader: ({ term: of, votes, needed }, { event, who }) => {
     const done = say`${who} becomes leader of ${term(of)}`;
+    if (event.isJoint) return eventSentence(done, ` with ${BOTH_MAJORITIES}`);
     const numbers = formatQuorumCheck(votes, needed);
-    // A single majority is reached by exactly the last vote needed, so surplus votes imply a joint configuration or user code.
+    // A single majority is reached by exactly the last vote needed, so surplus votes imply user code.
     if (votes > needed) return eventSentence(done, ` with ${votes} votes`, numbers);
     return needed === 1
       ? sentenceWithReason(done, 'its own vote is all it needs', numbers)
@@ -78,15 +80,15 @@ export const electionSentences = {
   voteRefused,
   voteCounted: ({ voter, granted, votes, needed }, { event, who }) => {
     const own = voter === event.node;
-    const numbers = formatQuorumCheck(votes, needed);
-    if (votes >= needed && !eventHasNoteKind(event, 'becameLeader')) {
+    const numbers = event.isJoint ? undefined : formatQuorumCheck(votes, needed);
+    if (!event.isJoint && votes >= needed && !eventHasNoteKind(event, 'becameLeader')) {
       return sentenceWithReason(
         say`${who} counts ${own ? 'its own vote' : say`${node(voter)}’s reply`}`,
         `it has ${votes} votes, but doesn’t lead. Only a joint configuration, with its two majorities, needs more`,
         numbers,
       );
     }
-    const so = `${votes} of the ${needed} it needs`;
+    const so = event.isJoint ? `${countWithNoun(votes, 'vote')}, and needs ${BOTH_MAJORITIES}` : `${votes} of the ${needed} it needs`;
     if (own) {
       const since = event.kind === 'timer' || event.kind === 'command' ? 'no earlier leader can read by a lease' : 'its write is on disk';
       return sentenceWithReason(say`${who} counts its own vote, now that ${since}`, `it has ${so}`, numbers);
@@ -127,15 +129,11 @@ export const electionSentences = {
     ),
   preVoteCounted: ({ voter, granted, votes, needed, proposedTerm }, { event, who }) => {
     const own = voter === event.node;
-    const numbers = formatQuorumCheck(votes, needed);
-    if (votes >= needed && !eventHasNoteKind(event, 'electionStarted')) {
-      return sentenceWithReason(
-        say`${who} counts ${own ? 'itself' : say`${node(voter)}’s reply`}`,
-        `it has ${votes} pre-votes, but not yet a majority of both halves of the joint configuration`,
-        numbers,
-      );
-    }
-    const so = say`${votes} of the ${needed} it needs to begin ${term(proposedTerm)}`;
+    const numbers = event.isJoint ? undefined : formatQuorumCheck(votes, needed);
+    const count = event.isJoint
+      ? `${countWithNoun(votes, 'pre-vote')}, and needs ${BOTH_MAJORITIES}`
+      : `${votes} of the ${needed} it needs`;
+    const so = say`${count} to begin ${term(proposedTerm)}`;
     if (own) return sentenceWithReason(say`${who} would vote for itself`, say`it has ${so}`, numbers);
     return granted
       ? sentenceWithReason(say`${who} counts ${node(voter)}’s pre-vote`, say`it has ${so}`, numbers)
@@ -170,13 +168,12 @@ export const electionSentences = {
       say`${who} doesn’t lead ${term(of)} yet`,
       `its own vote counts in ${formatMs(forMs)}, when the last leader that it heard can’t read by a lease any more`,
     ),
-  quorumLost: ({ term: of, heard, needed, timeoutMs }, { who }) => {
-    const [most, numbers] =
-      heard < needed
-        ? [`${countWithNoun(heard, 'voter')}, itself included, and needs ${needed}`, formatNumberComparison(heard, needed)]
-        : ['no majority of one half of the joint configuration', null];
-    return sentenceWithReason(say`${who} gives up leading ${term(of)}`, `within ${formatMs(timeoutMs)} it heard ${most}`, numbers);
-  },
+  quorumLost: ({ term: of, heard, needed, timeoutMs }, { event, who }) =>
+    sentenceWithReason(
+      say`${who} gives up leading ${term(of)}`,
+      `within ${formatMs(timeoutMs)} it heard ${countWithNoun(heard, 'voter')}, itself included, and needs ${event.isJoint ? BOTH_MAJORITIES : needed}`,
+      event.isJoint ? null : formatNumberComparison(heard, needed),
+    ),
 } satisfies Partial<NoteSentenceTable<keyof NoteValuesByKind>>;
 
 function steppedDown(

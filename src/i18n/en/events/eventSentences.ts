@@ -72,6 +72,9 @@ export function formatNumberComparison(a: number, b: number): string {
   return `${a} ${a < b ? '<' : a > b ? '>' : '='} ${b}`;
 }
 
+/** What a node needs in a joint configuration, in place of a number. */
+export const BOTH_MAJORITIES = 'a majority of both the old and the new voters';
+
 /** Formats a count against the number needed: `3 ≥ 3` or `1 < 3`. */
 export function formatQuorumCheck(have: number, needed: number): string {
   return `${have} ${have >= needed ? '≥' : '<'} ${needed}`;

@@ -112,11 +112,6 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
       '2 < 3',
     ],
     [
-      note('preVoteCounted', 'preVote', { voter: 'S1', granted: true, votes: 3, needed: 2, proposedTerm: 5 }),
-      'S2 counts S1’s reply: it has 3 pre-votes, but not yet a majority of both halves of the joint configuration.',
-      '3 ≥ 2',
-    ],
-    [
       note('preVoteCounted', 'preVote', { voter: 'S1', granted: false, votes: 1, needed: 3, proposedTerm: 5 }),
       'S2 gets no pre-vote from S1: it still has 1 of the 3 it needs to begin term 5.',
       '1 < 3',
@@ -168,11 +163,6 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
       note('quorumLost', 'checkQuorum', { term: 4, heard: 1, needed: 2, timeoutMs: 150 }),
       'S2 gives up leading term 4: within 150 ms it heard 1 voter, itself included, and needs 2.',
       '1 < 2',
-    ],
-    [
-      note('quorumLost', 'checkQuorum', { term: 4, heard: 3, needed: 2, timeoutMs: 150 }),
-      'S2 gives up leading term 4: within 150 ms it heard no majority of one half of the joint configuration.',
-      null,
     ],
   ],
   transferStarted: [
@@ -432,5 +422,19 @@ describe('describeNote for Raft extensions', () => {
     // A refused client is quoted.
     if (each.what !== 'requestRefused') expect(findUnlinkedMentions(describeNote(event, each).full)).toEqual([]);
     expect(describeNote(event, each).numbers).toBe(comparison);
+  });
+
+  it.each([
+    [
+      'S2 counts S1’s pre-vote: it has 3 pre-votes, and needs a majority of both the old and the new voters to begin term 5.',
+      note('preVoteCounted', 'preVote', { voter: 'S1', granted: true, votes: 3, needed: 2, proposedTerm: 5 }),
+    ],
+    [
+      'S2 gives up leading term 4: within 150 ms it heard 3 voters, itself included, and needs a majority of both the old and the new voters.',
+      note('quorumLost', 'checkQuorum', { term: 4, heard: 3, needed: 2, timeoutMs: 150 }),
+    ],
+  ])('in a joint configuration: %s', (text, each) => {
+    const { full, numbers } = describeNote({ ...event, isJoint: true }, each);
+    expect([plainText(full), numbers]).toEqual([text, null]);
   });
 });

@@ -22,6 +22,7 @@ import {
 } from '../nouns.ts';
 import { describeRequestFailure } from '../refusals.ts';
 import {
+  BOTH_MAJORITIES,
   sentenceWithReason,
   formatNumberComparison,
   type EventSentence,
@@ -119,12 +120,8 @@ export const replicationSentences = {
   }),
   commitAdvanced: ({ from, to, copies, needed, leaderCommit, proven }, { event, who }) => {
     const which = entries(from + 1, to);
-    // The note counts only the new voters. A leader leaves a joint configuration in the event that commits it.
-    if (copies !== null && event.notes.some((note) => note.what === 'configInForce' && note.values.before.votersOutgoing.length > 0))
-      return sentenceWithReason(
-        say`${who} commits ${which}`,
-        `a majority of both the old and the new voters has ${to === from + 1 ? 'it' : 'them'}`,
-      );
+    if (copies !== null && event.isJoint)
+      return sentenceWithReason(say`${who} commits ${which}`, `${BOTH_MAJORITIES} has ${to === from + 1 ? 'it' : 'them'}`);
     if (copies !== null && needed !== null) {
       const held = say`${countWithNoun(copies, 'node has', 'nodes have')} ${to === from + 1 ? 'it' : 'them'}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
       return sentenceWithReason(say`${who} commits ${which}`, held, `${copies} ≥ ${needed}`);
@@ -391,11 +388,12 @@ export const requestSentences = {
 
 function readServed(
   { key, mode, lastApplied, confirmed, needed, sinceMs, leaseMs }: NoteValuesByKind['readServed'],
-  { who }: NoteSentenceContext,
+  { event, who }: NoteSentenceContext,
 ): EventSentence {
   const done = say`${who} reads ${truncateText(key, MAX_NAME_LENGTH)} from its data`;
   const state = lastApplied === 0 ? 'nothing is applied yet' : say`it has applied up to ${index(lastApplied)}`;
   if (confirmed !== null && needed !== null) {
+    if (event.isJoint) return sentenceWithReason(done, say`${BOTH_MAJORITIES} says that it still leads, and ${state}`);
     const still = `${countWithNoun(confirmed, 'voter says', 'voters say')} that it still leads, ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
     return sentenceWithReason(done, say`${still}, and ${state}`, formatQuorumCheck(confirmed, needed));
   }
