@@ -14,6 +14,7 @@ import type { WorkProgress } from '../trace/workProgress.ts';
 import { performAction } from './actions.ts';
 import { checkExpectation, waitForExpectation } from './assertions.ts';
 import {
+  type Expectation,
   type IneffectiveStepReason,
   type Scenario,
   type SimulationAction,
@@ -66,6 +67,13 @@ export interface VacuousExpectation {
   readonly path: string;
   /** Absent if the part is merely empty. */
   readonly mistake?: ExpectationMistake['mistake'];
+}
+
+export type VacuousPart = Omit<VacuousExpectation, 'step'>;
+
+/** Returns the parts of an `expect` or `until` step that check nothing in `state`. */
+export function findVacuousParts(expectation: Expectation, state: ScenarioState): VacuousPart[] {
+  return [...findVacuousExpectations(expectation, state).map((path) => ({ path })), ...findExpectationMistakes(expectation, state)];
 }
 
 /** The result of running a scenario: what went wrong in its steps, the final state, and the recorded run. */
@@ -195,9 +203,7 @@ class ScenarioExecution {
       step.kind === 'until'
         ? yield* runUntil(step, this.#exact, world, stateNow, this.#budget)
         : toProblem(checkExpectation(step, simulation, stateNow()));
-    const state = stateNow();
-    const vacuous = [...findVacuousExpectations(step, state).map((path) => ({ path })), ...findExpectationMistakes(step, state)];
-    for (const each of vacuous) this.#unchecked.set(`${number} ${each.path}`, { step: number, ...each });
+    for (const each of findVacuousParts(step, stateNow())) this.#unchecked.set(`${number} ${each.path}`, { step: number, ...each });
     if (Array.isArray(step.partial['refusals'])) this.#skipped.clear();
     if (step.partial['linearizable'] === null) this.#expectsUndecided = true;
     if (problem === null) for (const property of step.violated ?? []) this.#expectedViolations.add(property);

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, it, vi } from 'vitest';
 import { RaftCluster } from './raftCluster.ts';
 
-const page = { url: () => 'open', evaluate: () => Promise.resolve({ value: null }) } as unknown as Page;
+const page = { url: () => 'open', evaluate: () => Promise.resolve({ value: { nodes: {} } }) } as unknown as Page;
 
 it.each<[method: string, args: unknown[], warnings: string[]]>([
   ['read', ['x', { to: 'S1' }], ["ignores 'to'. Its options are { from, mode, within }."]],
@@ -15,6 +15,9 @@ it.each<[method: string, args: unknown[], warnings: string[]]>([
   ['agreement', ['S1', 'S2'], []],
   ['startRead', ['x', { from: 'S1', mode: 'lease' }], []],
   ['leader', [], []],
+  ['heal', ['S1'], ["ignores 'S1'. It takes no arguments, and heals every link."]],
+  ['step', [{ run: 1 }, { within: 1 }], ['ignores { within: 1 }. It takes one step.']],
+  ['cutOff', [], ['was given no node, so it cuts nothing.']],
 ])('%s with %j warns: %j', async (method, args, warnings) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   const untyped = new RaftCluster(page, '') as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>;

@@ -14,6 +14,6 @@ export function warnOfUnknownOptions(method: string, options: unknown, known: re
   for (const each of ignored) warnOfCall(method, `ignores ${inspect(each)}. Its options are { ${known.join(', ')} }.`);
 }
 
-export function warnOfExtraNodes(method: string, extra: readonly unknown[]): void {
-  for (const each of extra) warnOfCall(method, `ignores ${inspect(each)}. It takes one node.`);
+export function warnOfExtraArguments(method: string, extra: readonly unknown[], takes = 'one node'): void {
+  for (const each of extra) warnOfCall(method, `ignores ${inspect(each)}. It takes ${takes}.`);
 }

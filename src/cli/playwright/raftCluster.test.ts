@@ -1,6 +1,6 @@
 /** Checks which scenario step each of the fixture's faults sends to the page. */
 import type { Page } from '@playwright/test';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { RaftCluster } from './raftCluster.ts';
 
 it.each<[step: object, call: (cluster: RaftCluster) => Promise<unknown>]>([
@@ -19,4 +19,20 @@ it.each<[step: object, call: (cluster: RaftCluster) => Promise<unknown>]>([
   const evaluate = vi.fn<() => Promise<unknown>>().mockResolvedValue({ value: null });
   await call(new RaftCluster({ url: () => 'open', evaluate } as unknown as Page, ''));
   expect(evaluate).toHaveBeenCalledExactlyOnceWith(expect.any(Function), { method: 'step', args: [step] });
+});
+
+it('rejects a condition that is neither a function nor an expectation', async () => {
+  await expect(new RaftCluster({} as Page, '').until('leader' as never)).rejects.toThrow("found 'leader'");
+});
+
+it('prints the warnings of the page’s driver', async () => {
+  vi.stubGlobal('window', { playground: { playToEnd: () => null, takeWarnings: () => ['step 1 checks nothing'] } });
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => {
+    warn.mockRestore();
+    vi.unstubAllGlobals();
+  });
+  const evaluate = (call: (given: unknown) => unknown, given: unknown) => call(given);
+  await new RaftCluster({ url: () => 'open', evaluate } as unknown as Page, '').playToEnd();
+  expect(warn).toHaveBeenCalledExactlyOnceWith('Warning: cluster.playToEnd(): step 1 checks nothing');
 });

@@ -1,6 +1,7 @@
 /** Defines the API through which a Playwright test drives a cluster on the page. Time is virtual, so no method waits for a real clock. */
 import type { Page } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
 import type {
   Answer,
   ClusterNow,
@@ -13,7 +14,7 @@ import type {
   WriteOptions,
 } from '../../session/driving/drivingContract.ts';
 import type { ExpectationDocument, StepDocument, NodeOverridesDocument } from '../../trace/scenario.ts';
-import { warnOfCall, warnOfExtraNodes, warnOfUnknownOptions } from './ignoredArguments.ts';
+import { warnOfCall, warnOfExtraArguments, warnOfUnknownOptions } from './ignoredArguments.ts';
 
 declare global {
   interface Window {
@@ -25,7 +26,7 @@ declare global {
 
 export type Condition = (now: ClusterNow) => boolean | Promise<boolean>;
 
-type DriverMethod = Exclude<keyof PlaygroundDriver, 'version'>;
+type DriverMethod = Exclude<keyof PlaygroundDriver, 'version' | 'takeWarnings'>;
 
 export class RaftCluster {
   /** The Playwright page that shows the cluster. */
@@ -80,6 +81,7 @@ export class RaftCluster {
     warnOfUnknownOptions('until', options, ['within']);
     const { within } = options;
     if (typeof condition === 'object') return this.step({ until: condition, ...(within !== undefined && { within }) });
+    if (typeof condition !== 'function') throw new Error(`until: expected a function or an expectation, found ${inspect(condition)}`);
     // An error in the condition belongs to the test, so it is rethrown unchanged instead of passing through the page.
     const thrown: unknown[] = [];
     this.#condition = async (now) => {
@@ -131,7 +133,7 @@ export class RaftCluster {
   }
 
   crash(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('crash', extra);
+    warnOfExtraArguments('crash', extra);
     return this.step({ crash: node });
   }
 
@@ -142,13 +144,13 @@ export class RaftCluster {
 
   /** Empties the disk of a node that is down. */
   wipe(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('wipe', extra);
+    warnOfExtraArguments('wipe', extra);
     return this.step({ wipe: node });
   }
 
   /** Starts a new node, which knows no members, in place of one that is down. */
   replace(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('replace', extra);
+    warnOfExtraArguments('replace', extra);
     return this.step({ replace: node });
   }
 
@@ -178,23 +180,24 @@ export class RaftCluster {
   }
 
   pause(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('pause', extra);
+    warnOfExtraArguments('pause', extra);
     return this.step({ pause: node });
   }
 
   resume(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('resume', extra);
+    warnOfExtraArguments('resume', extra);
     return this.step({ resume: node });
   }
 
   /** Makes a node's election timer fire now. */
   timeout(node: string, ...extra: never[]): Promise<ClusterNow> {
-    warnOfExtraNodes('timeout', extra);
+    warnOfExtraArguments('timeout', extra);
     return this.step({ campaign: node });
   }
 
   /** Partitions these nodes from all others. They can still reach each other. An earlier partition ends. */
   async cutOff(...nodes: readonly string[]): Promise<ClusterNow> {
+    if (nodes.length === 0) warnOfCall('cutOff', 'was given no node, so it cuts nothing.');
     const others = Object.keys((await this.now()).nodes).filter((node) => !nodes.includes(node));
     return this.partition(nodes, others);
   }
@@ -205,7 +208,8 @@ export class RaftCluster {
   }
 
   /** Restores all cut links. */
-  heal(): Promise<ClusterNow> {
+  heal(...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraArguments('heal', extra, 'no arguments, and heals every link');
     return this.step({ heal: true });
   }
 
@@ -232,7 +236,8 @@ export class RaftCluster {
   }
 
   /** Performs any step of the scenario format. */
-  step(step: StepDocument): Promise<ClusterNow> {
+  step(step: StepDocument, ...extra: never[]): Promise<ClusterNow> {
+    warnOfExtraArguments('step', extra, 'one step');
     return this.#call('step', step);
   }
 
@@ -271,6 +276,7 @@ export class RaftCluster {
     if (method === 'until') await this.#exposeCondition();
     const sent: unknown[] = args.map((arg) => (typeof arg === 'function' ? null : arg));
     const outcome = await this.page.evaluate(callDriver, { method, args: sent });
+    for (const warning of outcome.warnings ?? []) console.warn(`Warning: cluster.${method}(): ${warning}`);
     if ('value' in outcome) return outcome.value as Awaited<ReturnType<PlaygroundDriver[Method]>>;
     const error = new Error(outcome.error);
     error.stack = [`Error: ${outcome.error}`, ...callerFrames(stack)].join('\n');
@@ -285,20 +291,24 @@ export class RaftCluster {
   }
 }
 
+type DriverOutcome = ({ value: unknown } | { error: string }) & { warnings?: string[] | undefined };
+
 /**
  * Calls the driver. This runs in the page, so it can't use anything else in this file. Functions can't be sent to the page, so `until`
  * gets a stub that calls back into the test's condition.
  */
-async function callDriver({ method, args }: { method: DriverMethod; args: unknown[] }): Promise<{ value: unknown } | { error: string }> {
+async function callDriver({ method, args }: { method: DriverMethod; args: unknown[] }): Promise<DriverOutcome> {
   if (method === 'until') {
     args[0] = async (now: ClusterNow) =>
       (await window.conditionHolds(JSON.stringify(now))) ?? Promise.reject(new Error('The condition threw.'));
   }
+  // The page at `playgroundAddress` may be of a version without warnings.
+  const takeWarnings = async () => ((await window.playground) as Partial<PlaygroundDriver> | undefined)?.takeWarnings?.();
   try {
     const driver = (await window.playground) as unknown as Record<DriverMethod, (...args: unknown[]) => Promise<unknown>>;
-    return { value: await driver[method](...args) };
+    return { value: await driver[method](...args), warnings: await takeWarnings() };
   } catch (error) {
-    return { error: error instanceof Error ? error.message : String(error) };
+    return { error: error instanceof Error ? error.message : String(error), warnings: await takeWarnings().catch(() => []) };
   }
 }
 

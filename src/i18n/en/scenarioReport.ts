@@ -2,7 +2,7 @@
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { StepRepetition } from '../../scenarios/decodedScenario.ts';
 import type { ExpectationMismatch } from '../../scenarios/expectation.ts';
-import type { NodeException, ScenarioStepProblem, VacuousExpectation } from '../../scenarios/runner.ts';
+import type { NodeException, ScenarioStepProblem, VacuousExpectation, VacuousPart } from '../../scenarios/runner.ts';
 import type { ScenarioState } from '../../trace/scenario.ts';
 import { plainText } from '../text.ts';
 import { describeScenarioStepFailure } from './stepFailures.ts';
@@ -56,10 +56,15 @@ const EXPECTATION_MISTAKES = {
 };
 
 /** Formats the warning for a part of an expectation that checks nothing. */
-export function formatVacuousExpectation({ step, path, mistake }: VacuousExpectation, steps: number): string {
-  if (mistake !== undefined) return `note: ${formatScenarioStepPosition(step, steps)}: ${path}: ${EXPECTATION_MISTAKES[mistake]}`;
+export function formatVacuousExpectation(part: VacuousExpectation, steps: number): string {
+  return `note: ${describeVacuousPart(part, formatScenarioStepPosition(part.step, steps))}`;
+}
+
+/** Says why a part of the expectation at `place` checks nothing. */
+export function describeVacuousPart({ path, mistake }: VacuousPart, place: string): string {
+  if (mistake !== undefined) return `${place}: ${path}: ${EXPECTATION_MISTAKES[mistake]}`;
   const what = path === '' ? 'names no value, so it checks nothing' : `has {} for ${path}, which checks nothing: that is not empty`;
-  return `note: ${formatScenarioStepPosition(step, steps)} ${what}`;
+  return `${place} ${what}`;
 }
 
 /** Formats the line for a node that stopped with an error. */

@@ -192,13 +192,15 @@ function readNonEmptyList(input: JsonValueWithPath, element: string): JsonValueW
 function readExpected(input: JsonValueWithPath, shape: Shape, scope: NodeScope, isStrict: boolean): Json {
   const { value } = input;
   const { scalar, items, fields, values } = shape;
+  // A Playwright test can pass `undefined`, usually from a misspelt property.
+  if (value === undefined) throwUnexpectedValue(input, 'a value, or null');
   if (shape.isNode && isNodeReference(input)) return readStepNode(input, scope);
   if (items && Array.isArray(value)) return readList(input, 'a list', Infinity).map((each) => readExpected(each, items, scope, isStrict));
   const checksKeys = values !== undefined || shape === nodeState || shape === config;
   if (!isJsonObject(value) && !checksKeys) {
     if (isStrict && scalar === undefined) throwUnexpectedValue(input, items ? 'a list' : 'an object');
     if (isStrict) scalar?.(input, scope);
-    return value as Json;
+    return value;
   }
   if (!values && (!fields || (shape.isNumber && hasMatcherKey(value)))) return readMatcher(input, shape, scope);
   if (fields && hasMatcherKey(value)) throwUnexpectedValue(input, 'an object (a matcher stands only for a number, text or list)');

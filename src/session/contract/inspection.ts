@@ -5,7 +5,7 @@
 import type { NodeId, RequestId } from '../../raft/types.ts';
 import type { Expectation, SimulationAction, UntilAction } from '../../scenarios/decodedScenario.ts';
 import type { ExpectationMismatch } from '../../scenarios/expectation.ts';
-import type { ActionProblem, NodeException, ScenarioStepProblem } from '../../scenarios/runner.ts';
+import type { ActionProblem, NodeException, ScenarioOutcome, ScenarioStepProblem, VacuousPart } from '../../scenarios/runner.ts';
 import type { RecordedCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -18,12 +18,12 @@ export interface EngineQueryTable {
   /** Lists the differences between the current state and a scenario's `expect` step. */
   readonly expect: {
     readonly given: Expectation & Pick<ScenarioState, 'refusals'>;
-    readonly answer: readonly ExpectationMismatch[];
+    readonly answer: { readonly differences: readonly ExpectationMismatch[]; readonly unchecked: readonly VacuousPart[] };
   };
   /** Computes when an `until` step that begins at the displayed moment would end, and whether it would fail. */
   readonly until: {
     readonly given: UntilAction & Pick<ScenarioState, 'refusals'>;
-    readonly answer: { readonly endTime: VirtualMs; readonly report: ActionProblem | null };
+    readonly answer: { readonly endTime: VirtualMs; readonly report: ActionProblem | null; readonly unchecked: readonly VacuousPart[] };
   };
   /** Collects the evidence for a verdict on the run. The argument is the text of the scenario that the run was opened from, if any. */
   readonly audit: { readonly given: string | null; readonly answer: SafetyVerdictEvidence };
@@ -62,6 +62,9 @@ export interface SafetyVerdictEvidence extends Pick<ScenarioState, 'violations' 
     readonly nextStep: number | null;
     /** The step reports of the whole scenario, each with the run's event count at its mismatch or at the end of its step. */
     readonly reports: readonly (ScenarioStepProblem & { readonly event: EventId })[];
+    readonly unchecked: ScenarioOutcome['unchecked'];
+    /** The properties that are violated by the scenario's end, although it expects no violation. */
+    readonly unexpectedViolations: readonly string[];
   } | null;
 }
 

@@ -108,4 +108,6 @@ export interface PlaygroundDriver {
   link(): Promise<string>;
   /** Returns the run up to the displayed moment as a scenario document. */
   scenario(): Promise<string>;
+  /** Returns and forgets the warnings of the calls so far, such as that an expectation checked nothing. */
+  takeWarnings(): Promise<string[]>;
 }

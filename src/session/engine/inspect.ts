@@ -7,8 +7,8 @@ import { SameThreadHost, restoreSameThreadRun, runOneEvent } from '../../hosts/i
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import type { FailureReasonFormatter } from '../../scenarios/decodedScenario.ts';
 import { checkExpectation } from '../../scenarios/assertions.ts';
-import type { ExpectationMismatch } from '../../scenarios/expectation.ts';
 import {
+  findVacuousParts,
   type NodeException,
   onFirstNodeException,
   runScenarioResumable,
@@ -82,13 +82,11 @@ function* checkAtCursor(
   engine: Engine,
   { refusals, ...expectation }: EngineQueryTable['expect']['given'],
   wording: FailureReasonFormatter,
-): ResumableWork<ExpectationMismatch[]> {
+): ResumableWork<EngineQueryTable['expect']['answer']> {
   const world = copyFromStart(engine);
   yield* playTo(world, engine.simulation.eventCount);
-  return checkExpectation(expectation, world.simulation, {
-    ...captureStateForExpectations(world, refusals, wording),
-    time: engine.simulation.now,
-  });
+  const state = { ...captureStateForExpectations(world, refusals, wording), time: engine.simulation.now };
+  return { differences: checkExpectation(expectation, world.simulation, state), unchecked: findVacuousParts(expectation, state) };
 }
 
 /** Runs an `until` step on a copy. Like `run`, it plays through any recorded commands that lie ahead. */
@@ -101,10 +99,11 @@ function* planWait(
   const { simulation } = world;
   yield* playTo(world, engine.simulation.eventCount);
   simulation.waitUntil(engine.simulation.now);
-  const wait = runUntilResumable(step, world, () => viewStateForExpectations(world, refusals, wording));
+  const stateNow = () => viewStateForExpectations(world, refusals, wording);
+  const wait = runUntilResumable(step, world, stateNow);
   let next = wait.next();
   for (; next.done !== true; next = wait.next()) yield simulationProgress(simulation);
-  return { endTime: simulation.now, report: next.value };
+  return { endTime: simulation.now, report: next.value, unchecked: findVacuousParts(step, stateNow()) };
 }
 
 function* auditRun(engine: Engine, document: string | null, wording: FailureReasonFormatter): ResumableWork<SafetyVerdictEvidence> {
@@ -140,7 +139,7 @@ function* auditScenario(
   const world = createSameThreadSimulation(scenario.setup);
   const stepEnds: EventId[] = [];
   const mismatchEvents = new Map<ScenarioStepProblem, EventId>();
-  const { reports, state, names } = yield* runScenarioResumable(
+  const { reports, state, names, unchecked, expectedViolations } = yield* runScenarioResumable(
     scenario,
     world,
     wording,
@@ -158,6 +157,8 @@ function* auditScenario(
     names: [...names],
     nextStep: next === -1 ? null : next + 1,
     reports: reports.map((report) => ({ ...report, event: mismatchEvents.get(report) ?? stepEnds[report.step - 1] ?? end })),
+    unchecked,
+    unexpectedViolations: expectedViolations.length > 0 ? [] : [...new Set(state.violations.map(({ property }) => property))],
   };
 }
 

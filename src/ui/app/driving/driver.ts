@@ -1,5 +1,6 @@
 // Implements the `PlaygroundDriver` interface of `drivingContract.ts`, through which tests and scripts control the page.
 
+import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import { quoteForMessage } from '../../../base/quote.ts';
 import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
@@ -8,18 +9,21 @@ import type { ClusterNow, NewCluster, PlaygroundDriver, RunSource } from '../../
 import { EngineRefusedError } from '../../../session/page/channel/engineClient.ts';
 import { SCENARIO_VERSION, type ScenarioDocument } from '../../../trace/scenario.ts';
 import { describeCommandRefusal } from '../../../i18n/en/refusals.ts';
+import { MAX_REPORT_LINE_LENGTH } from '../../../i18n/en/scenarioReport.ts';
 import { toStableWording } from '../../../i18n/en/scenarioReasons.ts';
 import { openUrlHash } from '../routes/routes.ts';
 import { shareUrlHashOf } from '../../state/address/shareLinks.ts';
 import { getDisplayedFrame, toDriverClusterState } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
-import { ScenarioStepPlayer } from './scenarioStepPlayer.ts';
+import { ScenarioStepPlayer, type Warn } from './scenarioStepPlayer.ts';
 import { checkProperties, playToEnd } from './verdicts.ts';
 import { sendRequestAndWait, waitForNodeConvergence, waitForClientReplies, waitForCondition, waitForLeader } from './waits.ts';
 import { cancelNavigation } from '../../state/navigation.ts';
 
 export function createAutomationDriver(page: PageController): PlaygroundDriver {
-  let steps = new ScenarioStepPlayer(page);
+  const warnings = new Set<string>();
+  const warn: Warn = (warning) => warnings.add(escapeAndTruncate(warning, MAX_REPORT_LINE_LENGTH));
+  let steps = new ScenarioStepPlayer(page, warn);
   /** Runs `work` once the page is idle, and turns a refusal by the engine into an Error with a readable message. */
   const call = async <T>(work: () => T | Promise<T>): Promise<T> => {
     await waitUntilIdle(page);
@@ -41,16 +45,21 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
         const runsCode = !('link' in source) || source.runCode === true;
         const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
         await withConsentPromptAnswered(page, runsCode, () => runThrowingIfRefused(page, () => openSource(page, source), otherwise));
-        steps = new ScenarioStepPlayer(page);
+        steps = new ScenarioStepPlayer(page, warn);
       }),
     now: () => act(() => undefined),
     who: (reference) => call(() => steps.resolve(reference)),
     step: (step) => act(() => steps.play(step)),
     until: (condition, within, name = String(condition)) => act(() => waitForCondition(page, condition, name, within)),
-    playToEnd: () => act(async () => steps.continueAfter(await playToEnd(page))),
+    playToEnd: () => act(async () => steps.continueAfter(await playToEnd(page, warn))),
     checkProperties: () => call(() => checkProperties(page)),
     leader: ({ within } = {}) => call(() => waitForLeader(page, within)),
-    agreement: (nodes = [], { within } = {}) => act(() => waitForNodeConvergence(page, nodes, within)),
+    agreement: (nodes = [], { within } = {}) =>
+      act(async () => {
+        await waitForNodeConvergence(page, nodes, within);
+        for (const { id, status } of getDisplayedFrame(page).nodes)
+          if (status === 'down' && nodes.includes(id)) warn(`${id} is down, so only its disk was compared.`);
+      }),
     answer: ({ within } = {}) => call(() => waitForClientReplies(page, within)),
     write: (key, value, { to, within } = {}) =>
       call(() => sendRequestAndWait(page, to, within, (node) => steps.play({ propose: { to: node, set: [key, value] } }))),
@@ -62,6 +71,11 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
     handlerRun: (event) => call(() => page.first.handlerRun({ event })),
     link: () => call(() => shareUrlHashOf(page, { branches: false, moment: true, view: false })),
     scenario: () => call(() => page.first.exportScenario()),
+    takeWarnings: () => {
+      const taken = [...warnings];
+      warnings.clear();
+      return Promise.resolve(taken);
+    },
   };
 }
 

@@ -7,6 +7,7 @@
  */
 import { assertDefined } from '../../../base/assert.ts';
 import type { NodeId } from '../../../raft/types.ts';
+import { readStepNode } from '../../../scenarios/decode/readNodeReference.ts';
 import { readScenarioSteps } from '../../../scenarios/decode/readSteps.ts';
 import { type Expectation, type ScenarioAction, type SingleStep, unrolled, type UntilAction } from '../../../scenarios/decodedScenario.ts';
 import { findReferencedNode, type NodeNames, resolveStep } from '../../../scenarios/nodeReferences.ts';
@@ -19,9 +20,9 @@ import type { EventId } from '../../../trace/ids.ts';
 import type { Json, NodeReference, ScenarioState, StepDocument } from '../../../trace/scenario.ts';
 import { describeScenarioStepFailure } from '../../../i18n/en/stepFailures.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
-import { formatMismatch, formatRepetition } from '../../../i18n/en/scenarioReport.ts';
+import { describeVacuousPart, formatMismatch, formatRepetition } from '../../../i18n/en/scenarioReport.ts';
 import { plainText } from '../../../i18n/text.ts';
-import { getDisplayedFrame } from './driverState.ts';
+import { getDisplayedFrame, toDriverRequestOutcome } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle, withoutRendering } from './pageCalls.ts';
 
 /**
@@ -33,14 +34,19 @@ export interface PlayedScenarioSteps extends Pick<ScenarioState, 'refusals'> {
   readonly names: NodeNames;
 }
 
+/** Reports that a call which succeeded may not have done or checked what the test's author meant. */
+export type Warn = (warning: string) => void;
+
 export class ScenarioStepPlayer {
   readonly #page: PageController;
+  readonly #warn: Warn;
   #played: PlayedScenarioSteps = { count: 0, refusals: [], names: new Map() };
   /** The event of the latest step, if that step was a single command. Null otherwise. */
   #commandEvent: EventId | null = null;
 
-  constructor(page: PageController) {
+  constructor(page: PageController, warn: Warn) {
     this.#page = page;
+    this.#warn = warn;
   }
 
   /** Continues the step numbering and refusals of a scenario that was played to its end, unless this player has already played steps. */
@@ -73,6 +79,8 @@ export class ScenarioStepPlayer {
   }
 
   resolve(reference: NodeReference): NodeId {
+    // Reading the reference rejects a misspelt name. The fixture sends `nth` with every role.
+    readStepNode({ path: 'who()', value: { who: reference.who } }, { ids: [], names: new Set(this.#played.names.keys()) });
     const id = findReferencedNode(reference, getDisplayedFrame(this.#page).nodes, this.#played.names);
     if (id === null) throw new Error(englishScenarioReasonFormatter.idle({ kind: 'noNodeMatches', reference }));
     return id;
@@ -85,7 +93,14 @@ export class ScenarioStepPlayer {
     if (step.kind === 'unresolved') this.#refuse(englishScenarioReasonFormatter.idle(step.reason));
     const result = await this.#perform(step);
     this.#commandEvent = result?.event ?? null;
+    if (step.kind === 'command' && (step.command.type === 'change' || step.command.type === 'transfer')) this.#warnIfRefused(result);
     return result;
+  }
+
+  /** A `change` or `transfer` step doesn't return its reply, so a test could overlook that the node refused it. */
+  #warnIfRefused(result: CommandResultIds | null): void {
+    const request = getDisplayedFrame(this.#page).requests.findLast(({ id }) => id === result?.request);
+    if (request?.status === 'refused') this.#warn(`the request was refused: ${toDriverRequestOutcome(request).reason}`);
   }
 
   async #perform(step: ScenarioAction): Promise<CommandResultIds | null> {
@@ -132,15 +147,17 @@ export class ScenarioStepPlayer {
   }
 
   async #expect(expectation: Expectation): Promise<void> {
-    const found = await queryEngine(this.#page, 'expect', { ...expectation, refusals: this.#played.refusals });
-    if (found.length > 0) throw new Error(found.map((each) => formatMismatch(each)).join('\n'));
+    const { differences, unchecked } = await queryEngine(this.#page, 'expect', { ...expectation, refusals: this.#played.refusals });
+    for (const part of unchecked) this.#warn(describeVacuousPart(part, 'the expectation'));
+    if (differences.length > 0) throw new Error(differences.map((each) => formatMismatch(each)).join('\n'));
   }
 
   async #until(step: UntilAction): Promise<void> {
     const page = this.#page;
     page.pause();
     await waitUntilIdle(page);
-    const { endTime, report } = await queryEngine(page, 'until', { ...step, refusals: this.#played.refusals });
+    const { endTime, report, unchecked } = await queryEngine(page, 'until', { ...step, refusals: this.#played.refusals });
+    for (const part of unchecked) this.#warn(describeVacuousPart(part, 'the expectation'));
     if (report?.kind === 'failed') throw new Error(`The step ${plainText(describeScenarioStepFailure(report.reason))}`);
     await runThrowingIfRefused(page, () => page.playTo(endTime));
     if (report?.kind === 'mismatch') throw new Error(report.differences.map((each) => formatMismatch(each, report.waitedMs)).join('\n'));

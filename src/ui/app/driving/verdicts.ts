@@ -15,18 +15,19 @@ import {
   formatScenarioStepPosition,
   formatNodeError,
   LINEARIZABILITY_UNDECIDED_MESSAGE,
+  formatVacuousExpectation,
   formatViolationLine,
 } from '../../../i18n/en/scenarioReport.ts';
 import { englishScenarioReasonFormatter } from '../../../i18n/en/scenarioReasons.ts';
 import { getDisplayedFrame } from './driverState.ts';
 import { withConsentPromptAnswered, runThrowingIfRefused, waitUntilIdle } from './pageCalls.ts';
-import type { PlayedScenarioSteps } from './scenarioStepPlayer.ts';
+import type { PlayedScenarioSteps, Warn } from './scenarioStepPlayer.ts';
 
 /**
  * Plays the run to its end, and throws if a scenario step fails. Returns the scenario's played steps, or null if the run didn't
  * come from a scenario.
  */
-export async function playToEnd(page: PageController): Promise<PlayedScenarioSteps | null> {
+export async function playToEnd(page: PageController, warn: Warn): Promise<PlayedScenarioSteps | null> {
   const { story, setup, frame } = page.first.store.getState();
   const document = currentScenarioSource(page);
   let { scenario } = await queryEngine(page, 'audit', document);
@@ -46,6 +47,7 @@ export async function playToEnd(page: PageController): Promise<PlayedScenarioSte
   if (scenario === null) return null;
   const failures = failureLines(scenario);
   if (failures.length > 0) throw new Error(failures.join('\n'));
+  for (const line of warningLines(scenario)) warn(line);
   const refusals = scenario.reports.flatMap((report) =>
     report.kind === 'idle' ? [{ step: report.step, reason: englishScenarioReasonFormatter.idle(report.reason) }] : [],
   );
@@ -91,6 +93,16 @@ function failureLines({ steps, reports }: NonNullable<SafetyVerdictEvidence['sce
       formatScenarioStepProblem(report, steps).map((line) => (report.kind === 'mismatch' ? `${line} (after event ${report.event})` : line)),
     )
     .map((line) => escapeAndTruncate(line, MAX_REPORT_LINE_LENGTH));
+}
+
+/** Returns the `scenario` command's notes for a scenario in which no step failed, and a line for the violations that would fail it there. */
+function warningLines({ steps, reports, unchecked, unexpectedViolations }: NonNullable<SafetyVerdictEvidence['scenario']>): string[] {
+  const notes = [
+    ...unchecked.map((each) => formatVacuousExpectation(each, steps)),
+    ...reports.flatMap((report) => formatScenarioStepProblem(report, steps)),
+  ].map((line) => line.replace(/^note: /, ''));
+  if (unexpectedViolations.length === 0) return notes;
+  return [...notes, `the run violates ${unexpectedViolations.join(', ')}. Only toHoldEveryProperty() fails a test for that.`];
 }
 
 /** Returns the open scenario's source, or null if there is none. Lessons and homework have a story but no document. */
