@@ -337,7 +337,7 @@ describe('the headline with Raft extensions', () => {
     const change = { request: 1, voters: config.voters, learners: [], catchUp: { round: 1, target: 2, beganAt: 0, until: null } };
     const catching = { ...leader, config: members(['S2', 'S3', 'S4', 'S5']), change, progress: { S1: makeProgress(2, 1) } };
     expect(text(five({ S5: catching }))).toMatchInlineSnapshot(
-      `"S5 leads term 4. S1 has to catch up to become a voter. | New voters get the log before they count: S1 has 1 of 2."`,
+      `"S5 leads term 4. S1 has to catch up to become a voter. | New voters get the log before they count: S1 has confirmed 1 of 2."`,
     );
     const sending = { ...makeProgress(1, 0), state: 'snapshot', snapshotIndex: 2 } as const;
     const incoming = { leader: 'S5', lastIncludedIndex: 2, lastIncludedTerm: 4, bytes: 40, total: 84 };

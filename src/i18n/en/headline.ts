@@ -361,7 +361,7 @@ function taskDetail(task: OngoingLeaderOperation, leader: NodeId): RichText {
       return say`${until}, ${describeClusterConfig(task.config)}.`;
     }
     case 'catchUp': {
-      const matches = task.joining.map((each) => say`${node(each.node)} has ${each.matchIndex} of ${index(task.target)}`);
+      const matches = task.joining.map((each) => say`${node(each.node)} has confirmed ${each.matchIndex} of ${index(task.target)}`);
       return say`New voters get the log before they count: ${joinWithAnd(matches)}.`;
     }
     case 'asked':

@@ -217,7 +217,7 @@ export const inspectorWords = {
     stateShort: 'p / s / sn',
     stateHint:
       'probe: the leader looks for where the logs agree, one message at a time. stream: the logs agree, so it sends without waiting. ' +
-      'snapshot: the leader no longer has the entries that this node needs, so it sends its snapshot.',
+      'snapshot: the leader no longer has the entry at this node’s nextIndex, so it sends its snapshot.',
     peerState,
     chunkAt: 'chunk at',
     chunkHint: 'Where the latest chunk begins in the snapshot',

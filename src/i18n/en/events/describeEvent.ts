@@ -115,7 +115,7 @@ const memberSentences = {
   catchUpGivenUp: ({ peer, matchIndex, target }, { who }) =>
     sentenceWithReason(
       say`${who} gives up waiting for ${node(peer)}`,
-      say`${node(peer)} is at ${entry(matchIndex)} of ${target} and doesn’t reply`,
+      say`${node(peer)} has confirmed ${matchIndex} of ${countWithNoun(target, 'entry', 'entries')} and doesn’t reply`,
       formatNumberComparison(matchIndex, target),
     ),
   changeDone: ({ index, config }, { who }) =>

@@ -260,14 +260,14 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
   logKept: [
     [
       note('logKept', 'keepsLog', { peer: 'S3', from: 5, lastApplied: 12 }),
-      'S2 keeps entries 5–12 in its log: a snapshot is due, but S3 is catching up and needs them.',
+      'S2 keeps entries 5–12 in its log: a snapshot is due, but S3 is catching up and hasn’t confirmed them.',
       '5 ≤ 12',
     ],
   ],
   logReleased: [
     [
       note('logReleased', 'keepsLog', { peer: 'S3', silentMs: 20, timeoutMs: 600, backlog: 65, backlogLimit: 64 }),
-      'S2 stops keeping its log for S3: S3 has fallen 65 entries behind.',
+      'S2 stops keeping its log for S3: as far as S2 knows, S3 has fallen 65 entries behind.',
       '65 > 64',
     ],
     [
@@ -279,12 +279,12 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
   snapshotSent: [
     [
       note('snapshotSent', 'sendsSnapshot', { peer: 'S3', lastIncludedIndex: 12, nextIndex: 5, offset: 0, bytes: 84, total: 84 }),
-      'S2 sends S3 its snapshot up to 12: S3 needs entry 5, which is no longer in the log.',
+      'S2 sends S3 its snapshot up to 12: as far as S2 knows, S3 needs entry 5, which S2 has discarded.',
       '5 ≤ 12',
     ],
     [
       note('snapshotSent', 'sendsSnapshot', { peer: 'S3', lastIncludedIndex: 12, nextIndex: 5, offset: 0, bytes: 40, total: 84 }),
-      'S2 sends S3 its snapshot up to 12: S3 needs entry 5, which is no longer in the log; this is characters 1–40 of 84.',
+      'S2 sends S3 its snapshot up to 12: as far as S2 knows, S3 needs entry 5, which S2 has discarded; this is characters 1–40 of 84.',
       '5 ≤ 12',
     ],
     [
@@ -374,7 +374,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
   catchUpGivenUp: [
     [
       note('catchUpGivenUp', 'isCaughtUp', { peer: 'S4', matchIndex: 3, target: 19 }),
-      'S2 gives up waiting for S4: S4 is at entry 3 of 19 and doesn’t reply.',
+      'S2 gives up waiting for S4: S4 has confirmed 3 of 19 entries and doesn’t reply.',
       '3 < 19',
     ],
   ],

@@ -205,7 +205,7 @@ export const snapshotSentences = {
   logKept: ({ peer, from, lastApplied }, { who }) =>
     sentenceWithReason(
       say`${who} keeps ${entries(from, lastApplied)} in its log`,
-      say`a snapshot is due, but ${node(peer)} is catching up and needs ${pluralize(lastApplied - from + 1, 'it', 'them')}`,
+      say`a snapshot is due, but ${node(peer)} is catching up and hasn’t confirmed ${pluralize(lastApplied - from + 1, 'it', 'them')}`,
       `${from} ≤ ${lastApplied}`,
     ),
   logReleased: ({ peer, silentMs, timeoutMs, backlog, backlogLimit }, { who }) => {
@@ -213,7 +213,7 @@ export const snapshotSentences = {
     return backlogLimit !== null && backlog > backlogLimit
       ? sentenceWithReason(
           done,
-          say`${node(peer)} has fallen ${countWithNoun(backlog, 'entry', 'entries')} behind`,
+          say`as far as ${who} knows, ${node(peer)} has fallen ${countWithNoun(backlog, 'entry', 'entries')} behind`,
           `${backlog} > ${backlogLimit}`,
         )
       : sentenceWithReason(
@@ -232,10 +232,13 @@ export const snapshotSentences = {
         chunk,
         numbers,
       );
-    const why = compacted ? say`needs ${entry(nextIndex)}, which is no longer in the log` : 'hasn’t replied to it yet';
+    // The follower may well have the entry at nextIndex, if its replies were lost or are still on their way.
+    const why = compacted
+      ? say`as far as ${who} knows, ${node(peer)} needs ${entry(nextIndex)}, which ${who} has discarded`
+      : say`${who} has no reply to it yet`;
     return sentenceWithReason(
       say`${who} sends ${node(peer)} its snapshot up to ${index(lastIncludedIndex)}`,
-      say`${node(peer)} ${why}${bytes < total ? `; this is ${chunk}` : ''}`,
+      say`${why}${bytes < total ? `; this is ${chunk}` : ''}`,
       numbers,
     );
   },

@@ -125,7 +125,7 @@ describe('the explanation of a node that receives a snapshot', () => {
     const why = ask(frame, 'S1');
     expect(why.question).toMatchInlineSnapshot(`"Why does S1 get a snapshot?"`);
     expect(why.answer).toMatchInlineSnapshot(
-      `"S5 should send it entry 11 next, but has compacted its log up to entry 12. So it sends the data that those entries produced. 40 of 84 characters have arrived."`,
+      `"As far as S5 knows, S1 needs entry 11 next, but S5 has compacted its log up to entry 12. So it sends the data that those entries produced. 40 of 84 characters have arrived."`,
     );
     expect(decided(why)).toEqual([['P7', '11 ≤ 12']]);
     expect(why.chain).toMatchObject([{ text: 'S5’s chunk of the snapshot up to 12 reaches S1', message: 9 }]);

@@ -108,7 +108,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
   }),
   getsSnapshot: ({ node: id, leader, needs, compacted, has }) => ({
     question: say`Why does ${node(id)} get a snapshot?`,
-    answer: say`${node(leader)} should send it ${entry(needs)} next, but has compacted its log up to ${entry(compacted)}. So it sends the data that those entries produced. ${
+    answer: say`As far as ${node(leader)} knows, ${node(id)} needs ${entry(needs)} next, but ${node(leader)} has compacted its log up to ${entry(compacted)}. So it sends the data that those entries produced. ${
       has === null ? 'None of it has arrived yet.' : `${has.bytes}${has.total === null ? '' : ` of ${has.total}`} characters have arrived.`
     }`,
     remark: say`The parts stay in memory until the last one is there. If ${node(id)} crashes before that, it needs them all again.`,

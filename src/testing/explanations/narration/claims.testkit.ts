@@ -273,7 +273,7 @@ const menuClaims: Readonly<Record<string, Check>> = {
     run.committedVoters.length > 0 && ids(list).every((id) => !run.committedVoters.includes(id) && votersOf(run, id).includes(id)),
   '@ (?:has|have) to catch up to become (?:a voter|voters).': (run, list) =>
     ids(list).every((id) => !votersOf(run, newestLeader(run)).includes(id)),
-  'New voters get the log before they count: @ has # of #.': (run, id, have) =>
+  'New voters get the log before they count: @ has confirmed # of #.': (run, id, have) =>
     run.node(newestLeader(run)).node?.progress[id]?.matchIndex === count(have),
   'All (nodes|members) that are up have the committed log, up to entry #.': (run, noun, index) =>
     run.committed.length === count(index) &&
