@@ -296,7 +296,7 @@ test('a learner implements the vote handler, guided by failing tests', { tag: '@
 
   // Omitting the log comparison is reported as missing code, so no line is marked red.
   await desk.retype('&& isNew;', '/* isNew */;');
-  await expect(failed.getByRole('button', { name: /Something is missing near line/ })).toBeVisible();
+  await expect(failed.getByRole('button', { name: /Something may be missing near line/ })).toBeVisible();
   await expect(desk.text.locator('.cm-line.cm-tone-warn')).toContainText('const yes');
   await expect(desk.text.locator('.cm-tone-blamed')).toHaveCount(0);
   await desk.retype('/* isNew */;', '&& isNew;');

@@ -6,14 +6,14 @@ export function describeBlamedCode({ line, by, function: name }: BlamedCode): st
   const where = name === null ? '' : `, in ${name}`;
   if (by === 'change') return `Your line ${line} did it.`;
   if (by === 'unsaved') return `Your line ${line} changes state that isn’t saved in time.`;
-  if (by === 'gap') return `Something is missing near your line ${line}${where}.`;
+  if (by === 'gap') return `Something may be missing near your line ${line}${where}.`;
   return by === 'function' && name !== null ? `Start looking in ${name}.` : `Start looking at your line ${line}${where}.`;
 }
 
 /** Returns the label of the button that moves the cursor to a failed test's line. */
 export function labelBlamedLine(line: number, blame?: BlamedCode): string {
   const place = blame?.function ? `line ${line}, in ${blame.function}` : `line ${line}`;
-  if (blame?.by === 'gap') return `Something is missing near ${place}`;
+  if (blame?.by === 'gap') return `Something may be missing near ${place}`;
   if (blame?.by === 'function' && blame.function !== null) return `Look in ${blame.function}`;
   return blame?.by === 'trace' ? `Start looking at ${place}` : `Go to ${place}`;
 }
