@@ -2,6 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../session/driving/drivingContract.ts';
 import type { StepDocument } from '../trace/scenario.ts';
+import { WHOLE_RAFT } from '../userCode/sources/wholeRaft.ts';
 import { createPageWithAutomation, ELECT_S1_SCENARIO_STEPS, manualNetworkScenario, runScenarioCliCommand } from './driverFixtures.ts';
 
 let driver: PlaygroundDriver;
@@ -60,6 +61,13 @@ it('warns of a refused change of members, and not of the recipe in the manual', 
   await driver.agreement();
   await driver.step(change);
   expect((await driver.answer()).status).toBe('ok');
+  expect(await driver.takeWarnings()).toEqual([]);
+});
+
+it('warns that known bugs don’t apply to user code', async () => {
+  await driver.open({ nodes: 3, bugs: ['half-is-enough'], code: { text: WHOLE_RAFT } });
+  expect(await driver.takeWarnings()).toEqual([expect.stringContaining('only the built-in Raft')]);
+  await driver.open({ nodes: 3, bugs: ['half-is-enough'], code: { text: WHOLE_RAFT, nodes: ['S1'] } });
   expect(await driver.takeWarnings()).toEqual([]);
 });
 

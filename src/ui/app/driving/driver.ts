@@ -46,6 +46,9 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
         const otherwise = 'link' in source ? `${quoteForMessage(source.link)} is no link to a run.` : undefined;
         await withConsentPromptAnswered(page, runsCode, () => runThrowingIfRefused(page, () => openSource(page, source), otherwise));
         steps = new ScenarioStepPlayer(page, warn);
+        const { bugs, code } = page.first.store.getState().setup.cluster;
+        if (bugs.length > 0 && code !== undefined && code.rule === undefined && code.nodes === undefined)
+          warn('bugs change only the built-in Raft, and every node runs your code.');
       }),
     now: () => act(() => undefined),
     who: (reference) => call(() => steps.resolve(reference)),
