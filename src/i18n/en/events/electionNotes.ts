@@ -223,7 +223,8 @@ function whyNoPreVote(values: PreVoteDecisionInputs, { rule, who }: NoteSentence
   if (rule === 'isStale') return [say`${who} is already in ${term(currentTerm)}`, formatNumberComparison(proposedTerm, currentTerm)];
   if (rule === 'keepsKnownLeader') return [[KEEPS_LEADER_REASON], null];
   if (rule === 'ignoresVoteRequest') return [[`it heard a leader ${describeLeaderContact(values)}`], formatLeaderContact(values)];
-  if (rule === 'mayVoteFor') return [['in that term it has already voted for another node'], null];
+  // The note doesn't record who got the vote, and a candidate gives it to itself.
+  if (rule === 'mayVoteFor') return [say`in that term it has already voted, and not for ${node(values.candidate)}`, null];
   return rule === 'mayGrantVotes' ? [[LEARNER_REASON], null] : [describeVoteLogComparison(values), formatLogEndComparison(values)];
 }
 

@@ -84,7 +84,7 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
     ],
     [
       note('preVoteRefused', 'mayVoteFor', { ...asked, currentTerm: 5 }),
-      'S2 would not vote for S5 in term 5: in that term it has already voted for another node.',
+      'S2 would not vote for S5 in term 5: in that term it has already voted, and not for S5.',
       null,
     ],
     [
