@@ -9,6 +9,7 @@ import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
 import { UNKNOWN_WRITER } from './leaderReport.ts';
+import { isStaleHeartbeat } from './staleHeartbeats.ts';
 import type { MemberStateIndex } from './stateIndex.ts';
 
 /** One member's period as leader, as far as the logs show it. */
@@ -71,6 +72,8 @@ class TenureBuilder {
   readonly #lastShownBy = new Map<string, { readonly leader: string; readonly term: number; readonly at: LogTimeMs }>();
   /** The tenures since the cluster was last recreated. The terms of earlier ones can't be compared with a new line's. */
   readonly #sinceRecreation = new Set<LeaderTenure>();
+  /** By member: the tenure whose delayed heartbeat it has read. Its next report of losing that leader is no new loss. */
+  readonly #misledBy = new Map<string, LeaderTenure>();
 
   constructor(evidence: EvidenceIndex, states: MemberStateIndex) {
     this.#states = states;
@@ -185,6 +188,9 @@ class TenureBuilder {
   #onLeaderShown(leader: string, term: number | undefined, item: LossEvidenceLine): void {
     if (term !== undefined) this.#detectRecreation(leader, term, item);
     const last = this.#lastOf.get(leader);
+    if (last !== undefined && isStaleHeartbeat(this.#evidence, item, last.missedBy.get(item.by), last.end))
+      return void this.#misledBy.set(item.by, last);
+    this.#misledBy.delete(item.by);
     if (last === undefined || !this.#isSameTenure(last, term, item)) return void this.#addTenure(leader, term, item);
     last.term ??= term;
     // If no majority could replace a frozen leader, it goes on in its old term. The time in between was an outage all the same.
@@ -256,8 +262,11 @@ class TenureBuilder {
 
   #onLeaderLost(leader: string, item: LossEvidenceLine): void {
     let last = this.#lastOf.get(leader);
-    // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const before = last?.missedBy.get(item.by);
+    const isRepeated = before !== undefined && this.#misledBy.get(item.by) === last;
+    this.#misledBy.delete(item.by);
+    if (isRepeated) return;
+    // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const isOnlyMention = this.#evidence.parts.profile.followerNamesLeader === 'whenLost';
     const isAgain = isOnlyMention && before?.kind === 'missed' && !this.#logCovers(leader, before.at);
     // Only a leader hands over, so one that does so after its successor did has been elected again.

@@ -1,0 +1,56 @@
+/** Checks the report on real logs whose lines mislead, because a process had just woken, was just stopping, or had just started. */
+import { describe, expect, it } from 'vitest';
+import { assertDefined } from '../../base/assert.ts';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import type { LeaderChange, LeaderChangeReport } from '../../importers/why/leaderReport.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+
+const recordings = loadExcerpts('freezesAndRestarts.txt');
+
+function explain(name: string, logs = /log/, edit = (text: string): string => text): LeaderChangeReport {
+  const files = assertDefined(recordings.get(name), name).filter(([file]) => logs.test(file));
+  return assertDefined(importNamedTexts(files.map(([file, text]) => [file, edit(text)])).why[0], 'a report');
+}
+
+function onlyChange({ changes }: LeaderChangeReport): LeaderChange {
+  expect(changes).toHaveLength(1);
+  return assertDefined(changes[0], 'a change');
+}
+
+function expectOutageToInclude(report: LeaderChangeReport, trueMs: number): void {
+  const [least, most] = assertDefined(onlyChange(report).withoutLeaderMs, 'a duration');
+  expect(least).toBeLessThanOrEqual(trueMs);
+  expect(most).toBeGreaterThanOrEqual(trueMs);
+}
+
+describe('a heartbeat that was delayed by a freeze', () => {
+  // All three were frozen for 20 s. n1 read a heartbeat of n3 4 ms after n3 had stepped down.
+  it('doesn’t show a leader that has just stepped down leading again', () => {
+    const report = explain('nomadAllFrozen');
+    expect(onlyChange(report)).toMatchObject({ from: 'n3', to: 'n1' });
+    expectOutageToInclude(report, 21_033);
+  });
+
+  // n1 was stopped. 6 s later, the leader n3 was frozen for 25 s. n2 read one more heartbeat when n3 woke.
+  it.each([/n2/, /n[12]/, /log/])('doesn’t divide the outage in %s', (logs) => {
+    expectOutageToInclude(explain('nomadStoppedThenFrozen', logs), 26_177);
+  });
+
+  it('doesn’t date the loss', () => {
+    const { withoutLeaderMs, went } = onlyChange(explain('nomadStoppedThenFrozen'));
+    expect(withoutLeaderMs?.[0]).toBeGreaterThan(23_000);
+    expect(went.find(({ span }) => span?.member === 'n1')?.ms).toBeLessThan(9000);
+  });
+
+  it('isn’t assumed if the follower kept its leader for longer than its timer runs', () => {
+    const report = explain('nomadStoppedThenFrozen', /n2/, (text) => text.replaceAll(/T02:59:([34]\d)/g, 'T03:00:$1'));
+    expect(onlyChange(report).withoutLeaderMs?.[1]).toBeLessThan(70_000);
+  });
+
+  it('isn’t assumed if the leader was running while the follower missed it', () => {
+    const running = '2027-01-05T02:59:15.000Z [INFO]  nomad: serf: EventMemberFailed: n2.global 127.0.0.1\n';
+    const endEarly = (text: string): string =>
+      text.includes('stepping down') ? text.slice(0, text.indexOf('2027-01-05T02:59:29')) + running : text;
+    expect(onlyChange(explain('nomadStoppedThenFrozen', /log/, endEarly)).withoutLeaderMs?.[0]).toBeLessThan(2000);
+  });
+});
