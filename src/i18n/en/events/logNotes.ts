@@ -305,6 +305,10 @@ function snapshotInstalled(values: NoteValuesByKind['snapshotInstalled'], { who 
 /** Keys and client names are truncated to this many characters inside a sentence. */
 const MAX_NAME_LENGTH = 24;
 
+/** A note without `sinceMs` doesn't record which of these conditions failed. */
+const LEASE_CONDITIONS =
+  'there is none while CheckQuorum is off, after it has told a successor to take over, or until a majority confirms a recent round';
+
 export const requestSentences = {
   requestRefused: ({ op, reason }, { who }) =>
     sentenceWithReason(say`${who} refuses the ${requestNouns[op]}`, describeRequestFailure(reason)),
@@ -329,7 +333,7 @@ export const requestSentences = {
   leaseMissing: ({ leaseMs, sinceMs }, { who }) => {
     const asks = '. It asks a majority instead';
     const done = say`${who} holds no lease`;
-    if (sinceMs === null) return sentenceWithReason(done, `none of its heartbeat rounds gives it one${asks}`);
+    if (sinceMs === null) return sentenceWithReason(done, `${LEASE_CONDITIONS}${asks}`);
     const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
     return sentenceWithReason(
       done,

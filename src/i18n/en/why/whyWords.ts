@@ -1,7 +1,7 @@
 // Turns an explanation, which is plain data, into the text of the Why panel: the question, the answer, the rules that were
 // checked, and the chain of causes. The answers about membership are here, and the others in the files beside this one.
 
-import type { NoteKind } from '../../../raft/notes.ts';
+import type { Note, NoteKind } from '../../../raft/notes.ts';
 import { ruleDescriptions, type RuleDescription } from '../../../raft/ruleDescriptions.ts';
 import type { DryRunResult } from '../../../session/contract/dryRun.ts';
 import type {
@@ -21,6 +21,7 @@ import type {
   WhyQuestion,
   WhyQuestions,
 } from '../../../session/facts/why/whyQuestions.ts';
+import { pickEventSummaryNote } from '../../../trace/noteRanking.ts';
 import { joinTexts, say, type RichText } from '../../text.ts';
 import { describeEventBriefly, describeEvent } from '../events/describeEvent.ts';
 import { type EventSideEffect, listEventSideEffects, mainRuleDecisionOf } from '../events/eventEffects.ts';
@@ -240,11 +241,23 @@ const uncertaintyWarnings: Record<Extract<NoRaftGuaranteeReason, string>, string
 /** Returns the deciding rule of an event as a single check, for explanations that bring no checks of their own. */
 function decidingRuleCheck(about: WhyQuestion): readonly CheckText[] {
   if (about.kind !== 'event') return [];
-  const { rule, numbers } = mainRuleDecisionOf(about.only === undefined ? about.event : { ...about.event, notes: [about.only] });
+  const event = about.only === undefined ? about.event : { ...about.event, notes: [about.only] };
+  const { rule, numbers } = mainRuleDecisionOf(event);
   if (rule === null) return [];
-  const { sentence, section } = ruleDescriptions[rule];
+  const { sentence, section } = closerRuleFor(pickEventSummaryNote(event)) ?? ruleDescriptions[rule];
   return [{ text: [sentence], section, value: numbers === null ? [] : [numbers], state: 'decides', paper: [] }];
 }
+
+/** Returns a description for a decision that no sentence in `ruleDescriptions` covers, and otherwise null. */
+function closerRuleFor(note: Note | null): RuleDescription | null {
+  return note?.what === 'leaseUnsafe' || (note?.what === 'leaseMissing' && note.values.sinceMs === null) ? leaseRule : null;
+}
+
+/** The conditions for having a lease at all. The rule `leaseMs` is about how long one lasts. */
+const leaseRule: RuleDescription = {
+  section: 'T6.4.1',
+  sentence: 'A lease needs CheckQuorum: it rests on the promise of a majority not to vote for a while after hearing the leader.',
+};
 
 function sectionsOf(checks: readonly CheckText[]): string[] {
   const decided = checks.filter(({ state }) => state === 'decides');

@@ -1,0 +1,24 @@
+// Checks the reasons that the page gives for a lease read that falls back to ReadIndex.
+
+import { expect, it } from 'vitest';
+import { startLedByS1, whyLatest } from './eventText.testkit.ts';
+
+const leaseRead = { type: 'read', to: 'S1', key: 'x', mode: 'lease' } as const;
+
+it('names CheckQuorum, and not clock drift, if the option is off', async () => {
+  const player = await startLedByS1(3, { checkQuorum: false });
+  await player.give(leaseRead);
+  const { answer, rule } = whyLatest(player, 'leaseMissing');
+  expect(answer).toContain('CheckQuorum');
+  expect(rule).toMatch(/^A lease needs CheckQuorum/);
+});
+
+it('cites the duration of a lease if it has run out', async () => {
+  const player = await startLedByS1(3, { checkQuorum: true });
+  await player.give({ type: 'partition', groups: [['S1']] });
+  await player.wait((player.page.node('S1').leaseUntil ?? 0) - player.time + 1);
+  await player.give(leaseRead);
+  const { answer, rule } = whyLatest(player, 'leaseMissing');
+  expect(answer).toContain('and a lease lasts');
+  expect(rule).toContain('clocks drift');
+});
