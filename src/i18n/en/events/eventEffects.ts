@@ -1,7 +1,8 @@
 /** Describes the single decisions in an event, each with its rule and numbers, for the inspector and for Figure 2. */
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
+import { citedRuleOf, citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { decidingRuleOf, pickEventSummaryNote, ruleFiredByNote } from '../../../trace/noteRanking.ts';
+import { pickEventSummaryNote, ruleFiredByNote } from '../../../trace/noteRanking.ts';
 import type { RichText } from '../../text.ts';
 import { buildEventSentence, describeLostMessage, describeNote, withOwner } from './describeEvent.ts';
 
@@ -17,7 +18,7 @@ export interface EventSideEffect {
 
 /** Returns the rule behind an event's main decision, and the numbers that the rule compared. */
 export function mainRuleDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'rule' | 'numbers'> {
-  return { rule: decidingRuleOf(event), numbers: buildEventSentence(event).numbers };
+  return { rule: citedRuleOfEvent(event), numbers: buildEventSentence(event).numbers };
 }
 
 /** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
@@ -40,7 +41,7 @@ export function listEventSideEffects(event: TraceEvent): readonly EventSideEffec
   return [
     ...rest.map((note) => {
       const { full, numbers } = describeNote(event, note);
-      return { text: withOwner(full, event), rule: note.rule, numbers };
+      return { text: withOwner(full, event), rule: citedRuleOf(note, event), numbers };
     }),
     ...gone.map((envelope) => ({ text: describeLostMessage(envelope).full, rule: null, numbers: null })),
   ];

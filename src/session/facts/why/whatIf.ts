@@ -10,6 +10,7 @@ import { mostImportantNote } from '../../../trace/noteRanking.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryCommitStatus, findNode, termAt } from '../clusterFacts.ts';
+import { citedRuleOf } from './citedRule.ts';
 import { ruleCallToEvidence } from './ruleCallChecks.ts';
 import {
   type ExplanationEvidenceLine,
@@ -83,14 +84,14 @@ function crashImpactChecks({ event }: DryRunResult, { entries, unsent, leader }:
 export function buildDryRunEvidence(dryRun: DryRunResult): ExplanationEvidenceLine[] {
   const { event, ruleCalls, otherwise } = dryRun;
   const note = decidingNote(event);
-  const decider = note === null ? null : decidingRuleOf(note);
+  const decider = note === null ? null : decidingRuleOf(note, event);
   const read = new Map<string, ExplanationEvidenceLine>();
   for (const each of ruleCalls) {
     const check = read.has(each.rule) ? null : ruleCallToEvidence(each, each.rule === decider ? 'decides' : 'passes', dryRun);
     if (check !== null) read.set(each.rule, check);
   }
   if (note !== null && decider !== null && !read.has(decider))
-    read.set(decider, buildRaftRuleEvidence(note.rule, 'decides', { note, event }));
+    read.set(decider, buildRaftRuleEvidence(note.what === 'voteCounted' ? note.rule : decider, 'decides', { note, event }));
   const last = [...read].at(-1);
   // The node recorded no deciding note, so the last rule that it evaluated counts as the deciding one.
   if (note === null && last !== undefined) read.set(last[0], { ...last[1], state: 'decides' });
@@ -111,10 +112,9 @@ function decidingNote({ notes }: TraceEvent): Note | null {
   );
 }
 
-function decidingRuleOf(note: Note): RuleId {
+function decidingRuleOf(note: Note, event: TraceEvent): RuleId {
   // One rule counts a vote, but the quorum rule decides the outcome.
-  if (note.what === 'voteCounted') return 'quorumSize';
-  return note.what === 'timeoutNowIgnored' && note.values.messageTerm < note.values.currentTerm ? 'isStale' : note.rule;
+  return note.what === 'voteCounted' ? 'quorumSize' : citedRuleOf(note, event);
 }
 
 /** Returns one row for the "Why?" panel for each field of the node that a hypothetical step would change, such as `currentTerm 2 → 4`. */
