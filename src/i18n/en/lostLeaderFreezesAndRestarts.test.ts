@@ -51,6 +51,20 @@ describe('a heartbeat that was delayed by a freeze', () => {
     const running = '2027-01-05T02:59:15.000Z [INFO]  nomad: serf: EventMemberFailed: n2.global 127.0.0.1\n';
     const endEarly = (text: string): string =>
       text.includes('stepping down') ? text.slice(0, text.indexOf('2027-01-05T02:59:29')) + running : text;
-    expect(onlyChange(explain('nomadStoppedThenFrozen', /log/, endEarly)).withoutLeaderMs?.[0]).toBeLessThan(2000);
+    const last = explain('nomadStoppedThenFrozen', /log/, endEarly).changes.at(-1);
+    expect(last).toMatchObject({ from: 'n3', to: 'n2' });
+    expect(last?.withoutLeaderMs?.[0]).toBeLessThan(2000);
+  });
+});
+
+// The leader n2 got SIGTERM. It logged that there is no leader 0.03 ms before it logged its shutdown.
+describe('a NATS leader that steps down before it logs its shutdown', () => {
+  it.each([/n2/, /log/])('was told to stop in %s', (logs) => {
+    expect(onlyChange(explain('natsLeaderStopped', logs))).toMatchObject({ cause: 'stopped', who: ['n2'], wanted: true });
+  });
+
+  it('wasn’t lost to a shutdown that began seconds later', () => {
+    const report = explain('natsLeaderStopped', /n2/, (text) => text.replaceAll(/03:06:10(?=\.395(?!287))/g, '03:06:13'));
+    expect(onlyChange(report).cause).not.toBe('stopped');
   });
 });

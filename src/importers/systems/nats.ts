@@ -164,6 +164,7 @@ export const nats: SystemDefinition = {
     reactions: reactionTimes(2.25, 5.25),
     noticesClose: 'atOnce',
     followerNamesLeader: 'sometimes',
+    stepsDownBeforeStopLine: true,
     logsSparsely: true,
     hostsManyGroups: true,
     commonFilter: /JetStream|\[(?:WRN|ERR)\]/,

@@ -36,6 +36,8 @@ export interface SystemProfile {
   readonly transferOmits?: 'start' | 'win';
   /** The process can run without listening, so a refused connection doesn't show that it has ended. */
   readonly runsWithoutListening?: true;
+  /** A server that is told to stop gives up its leadership first, and logs the shutdown a moment later. */
+  readonly stepsDownBeforeStopLine?: true;
   readonly logsSlowSyncs?: true;
   /** A running member can lose its leader or its majority without logging that, so ../why/sparseLogCauses.ts diagnoses its losses. */
   readonly logsSparsely?: true;

@@ -37,6 +37,8 @@ export type LeaderLossCauseDetector = (context: LeaderLossFacts) => LossDiagnosi
 
 /** The longest time that a shutdown, or a new voter that doesn't answer, can take to cause the loss of the leader. */
 const MAX_EFFECT_DELAY_MS = 60_000;
+/** A server that steps down in order to stop logs its shutdown within this time. */
+const STOP_LINE_DELAY_MS = 100;
 /** The time without a leader that an intended change of leader may cause, in election timeouts. It is enough for two elections. */
 export const TOLERATED_LEADERLESS_TIMEOUTS = 5;
 
@@ -93,7 +95,9 @@ function transferStatements(context: LeaderLossFacts, lines: readonly LossEviden
 /** Diagnoses one possible cause of a lost leader: the leader was told to stop, for example by a signal. */
 export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
   const { evidence, leader, noticed, next, old, until, timeout } = context;
-  const signal = leader === undefined ? undefined : findStopSignal(evidence, leader, noticed.at - MAX_EFFECT_DELAY_MS, noticed.latest);
+  const loggedBy =
+    noticed.latest + (evidence.parts.profile.stepsDownBeforeStopLine === true && noticed.kind !== 'start' ? STOP_LINE_DELAY_MS : 0);
+  const signal = leader === undefined ? undefined : findStopSignal(evidence, leader, noticed.at - MAX_EFFECT_DELAY_MS, loggedBy);
   if (signal === undefined) return undefined;
   if (signal.detail === 'reasonUnknown')
     return { cause: 'stopped', certain: false, rivals: ['ended'], who: [signal.by], went: buildLeaderLossStatement('shutDown', [signal]) };
