@@ -250,6 +250,7 @@ function decidingRuleCheck(about: WhyQuestion): readonly CheckText[] {
 
 /** Returns a description for a decision that no sentence in `ruleDescriptions` covers, and otherwise null. */
 function closerRuleFor(note: Note | null): RuleDescription | null {
+  if (note?.what === 'changeDone') return commitRule;
   return note?.what === 'leaseUnsafe' || (note?.what === 'leaseMissing' && note.values.sinceMs === null) ? leaseRule : null;
 }
 

@@ -17,6 +17,12 @@ export function citedRuleOf({ what, rule, values }: Note, { message }: Pick<Trac
     }
     case 'timeoutNowIgnored':
       return values.messageTerm < values.currentTerm ? 'isStale' : rule;
+    case 'changeDone':
+      return 'mayCommit';
+    case 'transferTargetLeft':
+      return 'configTakesEffect';
+    case 'sessionRefused':
+      return values.reason.kind === 'sequencePassed' ? 'isRepeated' : rule;
     default:
       return rule;
   }
