@@ -68,3 +68,22 @@ describe('a NATS leader that steps down before it logs its shutdown', () => {
     expect(onlyChange(report).cause).not.toBe('stopped');
   });
 });
+
+// All three were frozen for 20 s. In Consul, a follower timed out 1 ms before the leader stepped down.
+describe('a cluster that wakes from a freeze', () => {
+  it.each([/n[12]/, /log/])('may have had no leader since its last lines in %s', (logs) => {
+    expectOutageToInclude(explain('consulAllFrozen', logs), 20_005);
+  });
+
+  it('had a leader while the follower kept logging without a timeout', () => {
+    const running = '2027-01-05T03:07:20.000Z [INFO]  agent: Synced node info\n';
+    const later = (text: string): string => text.replaceAll(/T03:07:(?=\d)/g, 'T03:17:');
+    const addLine = (text: string): string =>
+      later(text).replace(/^(?=.*heartbeat timeout.*last-leader=127)/m, running.replace('07:20', '16:00'));
+    expect(onlyChange(explain('consulAllFrozen', /log/, addLine)).withoutLeaderMs?.[1]).toBeLessThan(150_000);
+  });
+
+  it('isn’t more likely to have been partitioned', () => {
+    expect(words.headline(explain('nomadAllFrozen'))).toContain('fits a network failure or a frozen machine');
+  });
+});

@@ -48,6 +48,21 @@ export function lineBeforeLateStepDown(evidence: EvidenceIndex, { kind, by, at, 
 }
 
 /**
+ * If a leader steps down late just as the loss is noticed, the member that noticed it may have been frozen too. Returns the last line that
+ * either of them logged before that.
+ */
+export function lineBeforeJointWaking(
+  evidence: EvidenceIndex,
+  stepDown: LossEvidenceLine,
+  noticed: MemberLogLine,
+): MemberLogLine | undefined {
+  const ofLeader = lineBeforeLateStepDown(evidence, stepDown);
+  if (ofLeader === undefined || stepDown.at - noticed.latest > WAKING_MS) return undefined;
+  const ofWitness = noticed.by === stepDown.by ? undefined : evidence.lineBefore(noticed.by, noticed.at - WAKING_MS);
+  return ofWitness !== undefined && ofWitness.at > ofLeader.at ? ofWitness : ofLeader;
+}
+
+/**
  * After a freeze or a partition, an etcd member reads old heartbeats, so its timer doesn't date the loss. If that may be so for every
  * report, and the leader's log doesn't date the loss either, returns the last line from before the delay.
  */

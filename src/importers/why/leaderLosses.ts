@@ -12,7 +12,7 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
-import { lineBeforeDelayedReports, lineBeforeLateStepDown, lineBeforeWaking, uncontradictedReport } from './lateReports.ts';
+import { lineBeforeDelayedReports, lineBeforeJointWaking, lineBeforeWaking, uncontradictedReport } from './lateReports.ts';
 import { isElectionLogged, type LeaderTenure, termResetsBetween, twoLeadersShareTerm } from './leaderTenures.ts';
 import { membersToBlockMajority } from './logCoverage.ts';
 import { isNotRunning, type MemberStateIndex } from './stateIndex.ts';
@@ -182,7 +182,7 @@ function lossOf(
     missed,
     possibleStart: wasFrozenThen
       ? undefined
-      : ((noticed === gaveUp ? lineBeforeLateStepDown(evidence, gaveUp) : undefined) ??
+      : ((gaveUp && lineBeforeJointWaking(evidence, gaveUp, noticed)) ??
         early ??
         lineBeforeWaking(evidence, noticed, next) ??
         lineBeforeDelayedReports(evidence, old, missed)),

@@ -14,6 +14,7 @@ import {
   membersThatLoggedLines,
 } from './evidenceIndex.ts';
 import { extentOf } from './failedElections.ts';
+import { lineBeforeLateStepDown } from './lateReports.ts';
 import { type LeaderLossStatement, type MemberStateSpan, UNKNOWN_WRITER } from './leaderReport.ts';
 import { findLeaderFreeze } from './missingMembers.ts';
 import { isAnyLogMissing, logIncludesStepDowns } from './logCoverage.ts';
@@ -221,11 +222,12 @@ export const diagnosePartitionedLeader: LeaderLossCauseDetector = (context) => {
 
 /**
  * In a partition, a leader's lease ends before any follower's timer fires, and those fire soon after. Returns whether either side was
- * later than that, as it would be after a freeze.
+ * later than that, or the leader named no voter that it couldn't reach, as after a freeze.
  */
 function isOneSideLate({ evidence, quorumLost, missed: [first], timeout }: LeaderLossFacts): boolean {
   const { hasLeaderLease, reactions } = evidence.parts.profile;
   if (hasLeaderLease !== true || quorumLost === undefined || first === undefined) return false;
+  if (lineBeforeLateStepDown(evidence, quorumLost) !== undefined) return true;
   return quorumLost.at > first.latest || first.at > quorumLost.latest + reactions.followerAfterLeader * timeout;
 }
 
