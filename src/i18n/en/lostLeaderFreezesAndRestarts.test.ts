@@ -87,3 +87,10 @@ describe('a cluster that wakes from a freeze', () => {
     expect(words.headline(explain('nomadAllFrozen'))).toContain('fits a network failure or a frozen machine');
   });
 });
+
+// n2 was stopped. 6 s later, the leader n1 was frozen for 25 s. n3 timed out 8 s into the freeze, and n1 won again 8 s after it.
+describe('a frozen leader that is elected again', () => {
+  it.each([/n[13]/, /log/])('may have been lost since its last line in %s', (logs) => {
+    expectOutageToInclude(explain('consulFrozenAndReelected', logs), 33_030);
+  });
+});

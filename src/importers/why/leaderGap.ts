@@ -279,7 +279,8 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
       (kind === 'lateHeartbeat' || kind === 'slowSync') && by === leader && at + (ms ?? 0) >= noticed.at - 200,
   );
   if (held !== undefined) return [held.at, Math.min(noticed.latest, held.at + 100 + slack)];
-  const lastLine = findStatement('logStops', 'silent');
+  // A silence may be dated by when the others noticed it, but its first cited line is always the last one before it.
+  const lastLine = findStatement('logStops', 'silent')?.lines[0];
   const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
   // A leader that was down or frozen doesn't know for how long.
   if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
