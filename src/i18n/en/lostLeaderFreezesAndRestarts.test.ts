@@ -94,3 +94,8 @@ describe('a frozen leader that is elected again', () => {
     expectOutageToInclude(explain('consulFrozenAndReelected', logs), 33_030);
   });
 });
+
+// The leader n2 was stopped for 2 s. n3 was stopped 10 s after n2's return. Only n1's log shows that n1 took over.
+it('doesn’t blame a stop that followed the old leader’s return', () => {
+  expect(onlyChange(explain('nomadRollingRestart'))).toMatchObject({ cause: 'stopped', who: ['n2'] });
+});

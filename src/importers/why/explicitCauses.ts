@@ -103,9 +103,12 @@ export const diagnoseLeaderStopped: LeaderLossCauseDetector = (context) => {
     return { cause: 'stopped', certain: false, rivals: ['ended'], who: [signal.by], went: buildLeaderLossStatement('shutDown', [signal]) };
   // Other members' stops are part of the explanation if they delayed the election.
   const isHeldUp = next === undefined || until - noticed.at > TOLERATED_LEADERLESS_TIMEOUTS * timeout;
-  const others = (
-    isHeldUp ? evidence.find('signal', noticed.at - MAX_EFFECT_DELAY_MS, Math.min(until, noticed.at + MAX_EFFECT_DELAY_MS)) : []
-  ).filter(({ by, at }) => by !== leader && evidence.find('start', at, noticed.at, by).length === 0);
+  // A stop after the leader's return is a separate event, as in a rolling restart.
+  const backAt = evidence.firstFrom('start', signal.latest + 1, leader)?.at ?? Infinity;
+  const to = Math.min(until, backAt, noticed.at + MAX_EFFECT_DELAY_MS);
+  const others = (isHeldUp ? evidence.find('signal', noticed.at - MAX_EFFECT_DELAY_MS, to) : []).filter(
+    ({ by, at }) => by !== leader && evidence.find('start', at, noticed.at, by).length === 0,
+  );
   const signals = stopStatements([signal, ...others]);
   return {
     cause: 'stopped',
