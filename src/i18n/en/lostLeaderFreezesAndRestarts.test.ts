@@ -99,3 +99,10 @@ describe('a frozen leader that is elected again', () => {
 it('doesn’t blame a stop that followed the old leader’s return', () => {
   expect(onlyChange(explain('nomadRollingRestart'))).toMatchObject({ cause: 'stopped', who: ['n2'] });
 });
+
+// n1 was stopped. 6 s later, the leader n2 was frozen for 25 s, and stepped down on waking. n3's log is missing.
+describe('one missing follower of three', () => {
+  it.each([/n2/, /log/])('isn’t why a frozen leader stepped down in %s', (logs) => {
+    expect(onlyChange(explain('consulStoppedThenFrozen', logs))).toMatchObject({ cause: 'unknown', who: [] });
+  });
+});

@@ -11,6 +11,7 @@ import {
   type LeaderLossFacts,
   TOLERATED_LEADERLESS_TIMEOUTS,
 } from './explicitCauses.ts';
+import { lineBeforeLateStepDown } from './lateReports.ts';
 import { electionAttempts, findLeaderlessEvidence } from './leaderLosses.ts';
 import {
   type ElectionDelay,
@@ -217,8 +218,14 @@ export const diagnoseFrozenFollowers: LeaderLossCauseDetector = (context) => {
 
 /** Cause rule: a weaker form of `diagnoseMajorityMissing`, for logs that explain the absence of only some members. */
 export const diagnoseSomeMembersMissing: LeaderLossCauseDetector = (context) => {
-  const found = context.quorumLost === undefined ? undefined : diagnoseMissing(context);
-  return found === undefined || found.cause === 'network' ? undefined : { ...found, certain: false };
+  const { evidence, quorumLost, absent } = context;
+  if (quorumLost === undefined) return undefined;
+  const found = diagnoseMissing(context);
+  if (found === undefined || found.cause === 'network') return undefined;
+  // If the leader had managed without these members, or may have been frozen itself, the fault that cost the majority is unknown.
+  const wasTolerated = found.who.every((name) => absent.some(({ member }) => member === name));
+  if (!found.isEnough && (wasTolerated || lineBeforeLateStepDown(evidence, quorumLost) !== undefined)) return undefined;
+  return { ...found, certain: false };
 };
 
 /** Returns the spans of all members that were missing while the cluster had no leader, the oldest first. */
