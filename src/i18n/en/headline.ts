@@ -281,18 +281,19 @@ function taskTitle(task: OngoingLeaderOperation): RichText {
   }
 }
 
-function leaderDetail({ detail, leader, hasOneWayCut }: HeadlineOf<'leads'>): RichText {
+function leaderDetail(facts: HeadlineOf<'leads'>): RichText {
+  const { detail, leader, hasOneWayCut } = facts;
   switch (detail.kind) {
     case 'deposed':
-      return deposed(detail, hasOneWayCut);
+      return deposed(detail, facts);
     case 'paused': {
       const others = say`The others hear no heartbeat from ${node(detail.leader)}`;
       return detail.next === null ? say`${others}.` : say`${others}. ${node(detail.next)} will time out first.`;
     }
     case 'noMajority':
-      return noMajority(detail, hasOneWayCut);
+      return noMajority(detail, facts);
     case 'olds':
-      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} nodes think they lead, ${oldLeader(detail.olds, hasOneWayCut)}`;
+      return say`${detail.olds.length > 1 ? 'Several' : 'Two'} nodes think they lead, ${oldLeader(detail.olds, facts)}`;
     case 'task':
       return taskDetail(detail.task, detail.leader);
     case 'log':
@@ -305,39 +306,46 @@ function leaderDetail({ detail, leader, hasOneWayCut }: HeadlineOf<'leads'>): Ri
 }
 
 /** Explains that a node in a later term will depose a leader that still has its majority. */
-function deposed({ leader, by, behindCut }: PredictedStepDown, hasOneWayCut: boolean): RichText {
+function deposed({ leader, by, behindCut }: PredictedStepDown, network: ReachWording): RichText {
   const end = say`${node(by)}’s higher term will make ${node(leader)} step down`;
   return behindCut === null
     ? say`${end} once ${node(leader)} hears of it.`
-    : say`${node(by)} ${reachesOnly(behindCut, hasOneWayCut)}. When the network heals, ${end}.`;
+    : say`${node(by)} ${reachesOnly(behindCut, network)}. When the network heals, ${end}.`;
 }
 
 function noMajority(
   { leader, peers, short, checkQuorum, next }: Extract<LeaderHeadlineDetail, { kind: 'noMajority' }>,
-  hasOneWayCut: boolean,
+  network: ReachWording,
 ): RichText {
   const halves = joinTexts(
     short.map(({ name, voters }) => say`the ${name} ${nodes(voters)}`),
     ' nor of ',
   );
-  const reach = say`${node(leader)} ${reachesOnly(peers, hasOneWayCut)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so it can’t commit anything new.`;
+  const reach = say`${node(leader)} ${reachesOnly(peers, network)}${short.length === 0 ? '' : say`, no majority of ${halves}`}, so it can’t commit anything new.`;
   if (checkQuorum) return say`${reach} With CheckQuorum it steps down within an election timeout.`;
   return next === null ? reach : say`${reach} ${node(next)} will try to lead next.`;
 }
 
-function reachesOnly(peers: readonly NodeId[], hasOneWayCut: boolean): RichText {
-  return say`${hasOneWayCut ? 'gets replies from' : 'reaches'} ${peers.length === 0 ? 'no other node' : say`only ${nodes(peers)}`}`;
+/** The facts that decide how a list of reachable peers is worded. */
+type ReachWording = Pick<HeadlineOf<'leads'>, 'hasOneWayCut' | 'hasOutsiders'>;
+
+function reachesOnly(peers: readonly NodeId[], { hasOneWayCut, hasOutsiders }: ReachWording): RichText {
+  const whom =
+    peers.length === 0
+      ? `no other ${hasOutsiders ? 'voter' : 'node'}`
+      : say`only ${nodes(peers)}${hasOutsiders ? ' among the members' : ''}`;
+  return say`${hasOneWayCut ? 'gets replies from' : 'reaches'} ${whom}`;
 }
 
 /** Describes one stale leader. Prefers one that can still commit, then one that has just learnt of the newer term, then the first. */
-function oldLeader(olds: readonly StaleLeaderFacts[], hasOneWayCut: boolean): RichText {
+function oldLeader(olds: readonly StaleLeaderFacts[], network: ReachWording): RichText {
   const old = olds.find(({ because }) => because === 'commits') ?? olds.find(({ because }) => because === 'told') ?? olds[0];
   if (old === undefined) return [];
   if (old.because === 'commits') return say`and ${node(old.node)} can commit too.`;
-  return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old, hasOneWayCut)}`;
+  return say`but only one has a majority. ${whyStaleLeaderIsHarmless(old, network)}`;
 }
 
-function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly because: 'commits' }>, hasOneWayCut: boolean): RichText {
+function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly because: 'commits' }>, network: ReachWording): RichText {
   switch (old.because) {
     case 'told':
       return say`${node(old.by)} has just told ${node(old.node)} that its term is over.`;
@@ -346,7 +354,7 @@ function whyStaleLeaderIsHarmless(old: Exclude<StaleLeaderFacts, { readonly beca
     case 'reachesMajority':
       return say`${node(old.node)} will step down as soon as it hears of the newer term.`;
     case 'reachesFew':
-      return say`${node(old.node)} ${reachesOnly(old.peers, hasOneWayCut)}, so it can’t commit anything.`;
+      return say`${node(old.node)} ${reachesOnly(old.peers, network)}, so it can’t commit anything.`;
   }
 }
 

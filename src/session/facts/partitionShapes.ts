@@ -3,13 +3,14 @@ import type { NodeId } from '../../raft/types.ts';
 import type { LinkEnd, RunCommand } from '../../trace/command.ts';
 import type { Frame } from '../contract/frame.ts';
 import { currentLeader } from './clusterFacts.ts';
+import { displayedClusterMembership } from './members/memberFacts.ts';
 
 /**
  * The preset network partitions.
- * - `halves`, `third`: half or a third of the nodes are split off, with the leader on the smaller side.
+ * - `halves`, `third`: half or a third of the voters are split off, with the leader among them. Other nodes stay with the rest.
  * - `leaderAlone`: the leader is isolated.
  * - `ring`: each node reaches only its two neighbours.
- * - `bridge`: two sides that cannot reach each other, and one node that reaches both.
+ * - `bridge`: two sides that cannot reach each other, and one voter that reaches both.
  * - `deafLeader`: the leader can send but receives nothing.
  */
 export const partitionPresets = ['halves', 'third', 'leaderAlone', 'ring', 'bridge', 'deafLeader'] as const;
@@ -32,13 +33,18 @@ export function planPartition(frame: Frame, shape: PartitionPreset): PartitionPl
   const nodes = frame.nodes.map(({ id }) => id);
   const leader = currentLeader(frame)?.id ?? null;
   if (nodes.length < (shape === 'ring' ? 4 : shape === 'bridge' || shape === 'third' ? 3 : 2)) return 'tooFew';
+  const { config } = displayedClusterMembership(frame);
+  const voters = config.voters.length > 0 ? config.voters : nodes;
+  // A leader that is removing itself still takes a place on its side.
+  const counted = nodes.filter((id) => id === leader || voters.includes(id));
+  const splitOff = (size: number) => planWithGroups(shape, splitInTwo(nodes, counted, leader, Math.max(1, size)));
   switch (shape) {
     case 'halves':
-      return planWithGroups(shape, splitInTwo(nodes, leader, Math.floor(nodes.length / 2)));
+      return splitOff(Math.floor(voters.length / 2));
     case 'third':
-      return planWithGroups(shape, splitInTwo(nodes, leader, Math.max(1, Math.round(nodes.length / 3))));
+      return splitOff(Math.round(voters.length / 3));
     case 'leaderAlone':
-      return leader === null ? 'nobodyLeads' : planWithGroups(shape, splitInTwo(nodes, leader, 1));
+      return leader === null ? 'nobodyLeads' : splitOff(1);
     case 'ring':
       return planWithCuts(
         frame,
@@ -49,7 +55,8 @@ export function planPartition(frame: Frame, shape: PartitionPreset): PartitionPl
         [],
       );
     case 'bridge': {
-      const half = Math.floor((nodes.length - 1) / 2);
+      const row = counted.length < 3 ? nodes : counted;
+      const half = nodes.indexOf(row[Math.floor((row.length - 1) / 2)] ?? '');
       const [left, right] = [nodes.slice(0, half), nodes.slice(half + 1)];
       return planWithCuts(
         frame,
@@ -78,10 +85,10 @@ function planWithCuts(frame: Frame, shape: PartitionPreset, links: readonly Link
   return { shape, commands: [...heal, { type: 'cut', links }], sides };
 }
 
-/** Returns two groups: `size` nodes starting at `first` in cluster order (wrapping around), and the rest. */
-function splitInTwo(nodes: readonly NodeId[], first: NodeId | null, size: number): NodeId[][] {
-  const start = first === null ? 0 : nodes.indexOf(first);
-  const around = [...nodes.slice(start), ...nodes.slice(0, start)];
+/** Returns two groups: `size` of the `counted` nodes, starting at `first` in cluster order (wrapping around), and all other nodes. */
+function splitInTwo(nodes: readonly NodeId[], counted: readonly NodeId[], first: NodeId | null, size: number): NodeId[][] {
+  const start = first === null ? 0 : counted.indexOf(first);
+  const around = [...counted.slice(start), ...counted.slice(0, start)];
   const side = new Set(around.slice(0, size));
   return [nodes.filter((id) => side.has(id)), nodes.filter((id) => !side.has(id))];
 }

@@ -41,7 +41,7 @@ export const replicationSentences = {
   heartbeatSent: ({ peers }, context) => {
     const { event, who } = context;
     const fired = event.kind === 'timer' || event.command?.type === 'heartbeat';
-    if (peers === 0) return sentenceWithReason(describeTimerFiring(context, 'heartbeat'), 'there is no other node to send to');
+    if (peers === 0) return sentenceWithReason(describeTimerFiring(context, 'heartbeat'), 'there is no other member to send to');
     // List each receiver once, because the network may duplicate a message as it is sent.
     const to = new Set(event.sent.flatMap(({ message }) => (message.type === 'AppendEntries' ? [message.to] : [])));
     const sends = say`sends AppendEntries to ${to.size > 0 ? nodes([...to]) : countWithNoun(peers, 'other node')}`;

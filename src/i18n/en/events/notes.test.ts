@@ -217,7 +217,7 @@ const told: Record<BasicNoteKind, readonly NoteTestCase[]> = {
     ],
     [
       note('heartbeatSent', 'sendsHeartbeats', { term: 4, peers: 0 }),
-      'S2’s heartbeat timer fires: there is no other node to send to.',
+      'S2’s heartbeat timer fires: there is no other member to send to.',
       null,
     ],
   ],

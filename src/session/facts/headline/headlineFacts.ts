@@ -2,7 +2,7 @@
  * Chooses the most important thing to say about a cluster at one moment, such as who leads or who is campaigning, for the
  * headline above the cluster diagram. The result is data, which the i18n layer puts into words.
  */
-import { allVoters } from '../../../raft/members.ts';
+import { allVoters, otherMembers } from '../../../raft/members.ts';
 import type { NodeId, RaftOptions, Term } from '../../../raft/types.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
@@ -62,6 +62,8 @@ export type ClusterHeadlineFacts =
       readonly task: OngoingLeaderOperation | null;
       readonly detail: LeaderHeadlineDetail;
       readonly hasOneWayCut: boolean;
+      /** True if some node's configuration lacks another node. Lists of reachable peers leave such a node out. */
+      readonly hasOutsiders: boolean;
     }
   /** `wasLed` is true if a leader was already elected in this term or a later one. */
   | ({ readonly kind: 'election'; readonly wasLed: boolean; readonly detail: ElectionHeadlineDetail } & ElectionTally)
@@ -177,6 +179,7 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
     task: free && replaced.length === 0 && challenge === null ? ongoingLeaderOperation(frame, leader) : null,
     detail: leaderHeadlineDetail(frame, leader, checkQuorum),
     hasOneWayCut: hasOneWayCut(frame),
+    hasOutsiders: frame.nodes.some((node) => otherMembers(node.config, node.id).length < frame.nodes.length - 1),
   };
 }
 

@@ -34,6 +34,10 @@ const followers = (run: Witness, id: string) => run.peersOf(id).filter((peer) =>
 const canCommit = (run: Witness, id: string) => run.node(id).status === 'up' && run.isQuorum(id, followers(run, id));
 /** Returns the nodes that `id` reaches or gets replies from, as `verb` says. */
 const contactsOf = (run: Witness, id: string, verb: string) => (verb.startsWith('reach') ? run.reachedBy(id) : run.peersOf(id));
+/** A list that isn't limited to voters or members is true only if every node is a member. */
+const listsContacts = (run: Witness, id: string, verb: string, list: string) =>
+  same(list, contactsOf(run, id, verb)) &&
+  (/voter|members/.test(list) || run.nodes.every((other) => other.id === id || run.isMemberFor(id, other.id)));
 const inStatus = (run: Witness, status: string) => run.nodes.filter((node) => node.status === status).map(({ id }) => id);
 const areFrozen = (run: Witness, list: string) => ids(list).every((id) => inStatus(run, 'paused').includes(id));
 const newestLeader = (run: Witness) => inRole(run, 'leader').sort((a, b) => termOf(run, b) - termOf(run, a))[0] ?? '';
@@ -211,13 +215,13 @@ const clusterClaims: Readonly<Record<string, Check>> = {
   'The followers hear no leader.': (run) => inRole(run, 'leader').every((id) => !canCommit(run, id)),
   '@ will (?:time out first(?: and try again)?|try to lead next).': (run, id) => run.expectNextTimeout(id),
   '@ will time out first and ask for votes in term #.': (run, id, term) => run.expectNextTimeout(id) && count(term) === termOf(run, id) + 1,
-  '@ (reaches|gets replies from) (only .*?|no other node)(?:, no majority of .*)?, so it can’t commit anything(?: new)?.': (
+  '@ (reaches|gets replies from) (only .*?|no other node|no other voter)(?:, no majority of .*)?, so it can’t commit anything(?: new)?.': (
     run,
     id,
     verb,
     peers,
-  ) => same(peers, contactsOf(run, id, verb)) && !run.isQuorum(id, ids(peers)),
-  '@ (reaches|gets replies from) (only .*|no other node).': (run, id, verb, peers) => same(peers, contactsOf(run, id, verb)),
+  ) => listsContacts(run, id, verb, peers) && !run.isQuorum(id, ids(peers)),
+  '@ (reaches|gets replies from) (only .*|no other node|no other voter).': (run, id, verb, peers) => listsContacts(run, id, verb, peers),
   '(?:When the network heals, )?@’s higher term will make @ step down(?: once @ hears of it)?.': (run, by, id) =>
     hasRole(run, id, 'leader') && termOf(run, by) > termOf(run, id),
   '(?:Two|Several) nodes think they lead, but only one has a majority.': (run) =>
