@@ -2,7 +2,7 @@
 
 import { truncateText } from '../../base/truncateText.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
-import type { FaultResult } from '../../session/facts/headline/faultResults.ts';
+import type { FaultResult, GivingUpReason } from '../../session/facts/headline/faultResults.ts';
 import type { ClusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import type { NarrationFacts } from '../../session/facts/headline/narrationFacts.ts';
 import type { WriteFate } from '../../session/facts/headline/writeFates.ts';
@@ -10,7 +10,7 @@ import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
 import { joinTexts, plainText, type RichText, say } from '../text.ts';
 import { describeDiskRewrite } from './brokenAssumptions.ts';
 import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
-import { capitalize, formatKeyValueWrite, index, node, nodes, pluralize, spellNumber, term } from './nouns.ts';
+import { capitalize, formatKeyValueWrite, formatMs, index, node, nodes, pluralize, spellNumber, term } from './nouns.ts';
 import { describeRequestFailure } from './refusals.ts';
 
 export const narrationWords = {
@@ -236,7 +236,19 @@ function describeFault(fault: FaultResult): Outcome {
       return [say`${node(fault.node)} has caught up.`, say`It now has every entry that was committed before it came back.`];
     case 'healed':
       return describeHeal(fault);
+    case 'gaveUp':
+      return describeGivingUp(fault.node, fault.reason);
   }
+}
+
+function describeGivingUp(leader: NodeId, reason: GivingUpReason): Outcome {
+  if ('target' in reason)
+    return [say`${node(leader)} gave up handing over to ${node(reason.target)}.`, say`${describeRequestFailure(reason)}.`];
+  const why =
+    reason.kind === 'silent'
+      ? say`${node(reason.peer)} didn’t reply for ${formatMs(reason.timeoutMs)}, so it couldn’t catch up`
+      : say`${nodes(reason.joining)} didn’t catch up in ${reason.rounds} rounds`;
+  return [say`${node(leader)} gave up the change of members.`, say`${why}. The members stay as they were.`];
 }
 
 function describeHeal({ missed, behind }: Extract<FaultResult, { kind: 'healed' }>): Outcome {

@@ -1,5 +1,7 @@
 // Describes the result of the user's latest command, if that was a fault or a repair: who has taken over, and who is catching up.
+// A change of members or a handover that a leader has given up since that command takes its place.
 
+import type { RequestFailureReason } from '../../../raft/failureReasons.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
@@ -17,6 +19,8 @@ export type FaultResult =
   /** Some links, but not all, lose every new message. */
   | { readonly kind: 'deadLinks' }
   | { readonly kind: 'nothingToHeal' }
+  /** The leader `node` had accepted a change of members or a handover, and has abandoned it. */
+  | { readonly kind: 'gaveUp'; readonly node: NodeId; readonly reason: GivingUpReason }
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
@@ -27,13 +31,15 @@ export type FaultResult =
   /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` haven't saved it. */
   | { readonly kind: 'healed'; readonly missed: readonly NodeId[]; readonly behind: readonly NodeId[] };
 
-/** Returns null if the latest command is no fault or repair, a lesson hides conclusions, or Raft's guarantees don't apply. */
+export type GivingUpReason = Extract<RequestFailureReason, { kind: 'silent' | 'tooFarBehind' | 'targetTooSlow' | 'targetLeft' }>;
+
+/** Returns null if the latest command has no such result, a lesson hides conclusions, or Raft's guarantees don't apply. */
 export function latestFaultResult(frame: Frame): FaultResult | null {
   const latest = frame.userActions?.latest ?? null;
   if (latest === null || !mayShowPredictions(frame)) return null;
   const { command, leader, successor } = latest;
-  const loss = lossResult(frame, latest);
-  if (loss !== null) return loss;
+  const general = givenUpResult(frame, latest) ?? lossResult(frame, latest);
+  if (general !== null) return general;
   if (command.type === 'partition' || command.type === 'cut' || command.type === 'heal') {
     if (frame.cuts.length > 0) return { kind: 'partitioned', side: smallerSide(frame) };
     return command.type === 'heal' ? healResult(frame, latest) : null;
@@ -49,6 +55,17 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   if (command.type === 'pause' && node.status === 'paused') return { kind: 'frozen', node: node.id };
   const isBack = (command.type === 'restart' || command.type === 'resume') && isRunningMember(frame, node);
   return isBack ? returnResult(frame, node, latest) : null;
+}
+
+function givenUpResult({ requests, firings }: Frame, latest: TrackedCommand): FaultResult | null {
+  for (const { to, reason, resolvedAt } of requests.toReversed()) {
+    const isChange = reason?.kind === 'silent' || reason?.kind === 'tooFarBehind';
+    if (!isChange && reason?.kind !== 'targetTooSlow' && reason?.kind !== 'targetLeft') continue;
+    // A request has only a time. The firing of the rule that ended it tells whether that was after the command.
+    const firing = firings[isChange ? 'isCaughtUp' : 'givesUpTransfer'];
+    return firing?.time === resolvedAt && firing.event >= latest.event ? { kind: 'gaveUp', node: to, reason } : null;
+  }
+  return null;
 }
 
 function diskResult({ id: node, error, diskMode, status }: NodeFrame, { command }: TrackedCommand): FaultResult | null {

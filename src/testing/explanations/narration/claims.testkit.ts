@@ -295,6 +295,8 @@ const menuClaims: Readonly<Record<string, Check>> = {
 const preCandidates = (run: Witness) => inRole(run, 'preCandidate').filter((id) => !areFrozen(run, id));
 const leaderState = (run: Witness) => assertDefined(run.node(newestLeader(run)).node, 'a leader');
 const repliesToLeader = (run: Witness, id: string) => run.peersOf(newestLeader(run)).includes(id);
+const hasGivenUp = (run: Witness, id: string, ...reasons: string[]) =>
+  run.simulation.requests.some(({ to, reason }) => to === id && reasons.includes(reason?.kind ?? ''));
 const getsSnapshot = (run: Witness, id: string) => repliesToLeader(run, id) && leaderState(run).progress[id]?.state === 'snapshot';
 
 /** The sentences that take other options, a handover, or a change of the network or a disk. */
@@ -310,6 +312,13 @@ const settingClaims: Readonly<Record<string, Check>> = {
   'The log is empty until the leader accepts a write.': (run) => run.logOf(newestLeader(run)).length === 0,
   'Entries from older terms are committed together with the first one from term #.': (run, term) =>
     leads(run, newestLeader(run), term) && run.logOf(newestLeader(run)).length > run.committed.length,
+  '@ gave up the change of members.': (run, id) => hasGivenUp(run, id, 'silent', 'tooFarBehind'),
+  '@ didn’t reply for # ms, so it couldn’t catch up.': (run, id) =>
+    run.simulation.requests.some(({ reason }) => reason?.kind === 'silent' && reason.peer === id),
+  'The members stay as they were.': (run) => run.simulation.requests.some(({ op, status }) => op === 'change' && status === 'refused'),
+  '@ gave up handing over to @.': (run, id) => hasGivenUp(run, id, 'targetTooSlow', 'targetLeft'),
+  '@ did not lead within # ms, as far as @ knows.': (run, _target, _ms, id) => hasGivenUp(run, id, 'targetTooSlow'),
+  '@ is no voter of @’s configuration any more.': (run, _target, id) => hasGivenUp(run, id, 'targetLeft'),
   'It hands over to @.': (run, id) => leaderState(run).transfer?.target === id,
   '@ takes no commands meanwhile.': (run, id) => Boolean(run.node(id).node?.transfer),
   '@ has everything and was told to start an election.': (run, id) =>
