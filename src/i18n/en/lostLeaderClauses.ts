@@ -258,13 +258,14 @@ function reasonForState({ state, certain, alternatives, evidence, end }: MemberS
 export const RECENT_MS = 2000;
 
 /** @param earlierMs how long before the loss of the leader the member went missing */
-function describeMissingMember(span: MemberStateSpan, earlierMs: number): string {
+function describeMissingMember(span: MemberStateSpan, earlierMs: number, isLossNoticedLate = false): string {
   const state = formatMemberState(span);
+  const event = isLossNoticedLate ? 'the loss was noticed' : 'the leader was lost';
   const since = state === 'not answering' ? 'hadn’t answered' : `had ${state.replace(/^(probably )?/, '$1been ')}`;
   const when =
     earlierMs < RECENT_MS
       ? `was ${state}`
-      : `${since} for ${span.state === 'frozen' ? 'at least ' : ''}${formatDuration(earlierMs)} when the leader was lost`;
+      : `${since} for ${span.state === 'frozen' ? 'at least ' : ''}${formatDuration(earlierMs)} when ${event}`;
   return `${formatMemberNames([span.member])} ${when}. ${reasonForState(span)}`;
 }
 
@@ -283,6 +284,7 @@ export function describeLeaderLossStatement({
   span,
   reason,
   detail,
+  isLossNoticedLate,
 }: LeaderLossStatement): string {
   const describe = (parts: StatementParts): string => {
     if (kind !== 'detail') return isStatedReason(kind) ? `${statedReasonWords[kind].clause(parts)}.` : statements[kind](parts);
@@ -302,7 +304,7 @@ export function describeLeaderLossStatement({
     isPlural: who.length > 1,
     reason,
     within: ms === null || ms < 1 ? '' : ` in ${formatDuration(ms)}`,
-    state: span === undefined ? '' : describeMissingMember(span, ms ?? 0),
+    state: span === undefined ? '' : describeMissingMember(span, ms ?? 0, isLossNoticedLate),
   });
   // A truncated id already ends in an ellipsis, so drop the full stop after it.
   return text.replace('….', '…').replace(/^a(?=(?:nother)? node)/, 'A');

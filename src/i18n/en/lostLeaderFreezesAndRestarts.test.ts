@@ -106,3 +106,9 @@ describe('one missing follower of three', () => {
     expect(onlyChange(explain('consulStoppedThenFrozen', logs))).toMatchObject({ cause: 'unknown', who: [] });
   });
 });
+
+// The follower was stopped 6 s before the freeze, whose start no line shows.
+it.each(['consulStoppedThenFrozen', 'consulFrozenAndReelected'])('counts an absence up to when the freeze was noticed in %s', (name) => {
+  const stopped = onlyChange(explain(name)).went.find(({ span }) => span?.state === 'stopped');
+  expect(words.statement(assertDefined(stopped, 'a statement'))).toContain('when the loss was noticed');
+});

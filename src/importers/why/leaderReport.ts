@@ -223,6 +223,8 @@ export interface LeaderLossStatement {
   readonly detail?: { readonly kind: LoggedDetailKind; readonly a: string; readonly b: string };
   /** True if the statement is about the wait for a new leader, rather than about the loss of the old one. */
   readonly isAboutDelay?: boolean;
+  /** For `missing`: true if the leader may have been frozen for a while, so that `ms` runs past the loss, up to its first sign. */
+  readonly isLossNoticedLate?: boolean;
 }
 
 /**

@@ -319,13 +319,14 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
  * A member that was missing when the leader lost its majority is part of the loss. Any other only delayed the election.
  */
 export function missingMemberStatements(
-  { evidence, states, noticed, from, until, quorumLost, leader, absent }: LeaderLossFacts,
+  { evidence, states, noticed, from, until, quorumLost, leader, absent, possibleStart }: LeaderLossFacts,
   { who, cause }: LossDiagnosis,
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
 ): LeaderLossStatement[] {
   // Followers notice a dead leader only after a timeout.
   const lostAt = Math.min(noticed.at, missing.find(({ member, state }) => member === leader && state === 'down')?.from ?? Infinity);
+  const isLossNoticedLate = lostAt === noticed.at && (possibleStart !== undefined || (cause === 'stalled' && who.includes(leader ?? '')));
   // A NATS leader doesn't log that it lost its majority, so only the diagnosis shows that.
   const isByOthers = (cause === 'ended' || cause === 'stopped') && noticed.by === leader && !who.includes(leader);
   const stepDown = quorumLost ?? (isByOthers ? noticed : undefined);
@@ -347,6 +348,7 @@ export function missingMemberStatements(
       count: lines.length,
       span,
       isAboutDelay: isDiagnosed || !isOfLoss,
+      isLossNoticedLate,
     };
     return [statement];
   });
