@@ -112,3 +112,20 @@ it.each(['consulStoppedThenFrozen', 'consulFrozenAndReelected'])('counts an abse
   const stopped = onlyChange(explain(name)).went.find(({ span }) => span?.state === 'stopped');
   expect(words.statement(assertDefined(stopped, 'a statement'))).toContain('when the loss was noticed');
 });
+
+describe('a NATS leader that starts again without a shutdown', () => {
+  // The leader n1 was killed, and started 11 s later.
+  it('may have ended, whatever its new process logs at first', () => {
+    const report = explain('natsLeaderKilled');
+    expect(onlyChange(report)).toMatchObject({ cause: 'ended', certain: false, who: ['n1'] });
+    expect(onlyChange(report).went.map(({ kind }) => kind)).toContain('restarted');
+    expect(words.summary(report)).not.toContain('no connection');
+  });
+
+  // All three were killed, and started together 15 s later. They refused each other for a moment.
+  it('wasn’t unreachable because its new process refused a connection', () => {
+    const change = onlyChange(explain('natsAllKilled'));
+    expect(change).toMatchObject({ cause: 'ended', who: ['n3'] });
+    expect(change.went.filter(({ kind }) => kind === 'unreachable' || kind === 'noConnections')).toEqual([]);
+  });
+});

@@ -282,6 +282,8 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   // A silence may be dated by when the others noticed it, but its first cited line is always the last one before it.
   const lastLine = findStatement('logStops', 'silent')?.lines[0];
   const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
+  // In a sparse log, the leader's last line may be from after it was cut off.
+  if (noticed.kind === 'start' && profile.logsSparsely === true) return undefined;
   // A leader that was down or frozen doesn't know for how long.
   if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
     return lastLine && [Math.min(lastLine.at, noticed.at), noticed.latest];

@@ -6,7 +6,7 @@ import { isReopenedAtOnce } from './connectionErrors.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine, membersThatLoggedLines } from './evidenceIndex.ts';
 import { diagnoseLeaderStopped, type LeaderLossCauseDetector, type LeaderLossFacts } from './explicitCauses.ts';
 import type { StatedReason } from './leaderReport.ts';
-import { isAnyLogMissing, membersToBlockMajority } from './logCoverage.ts';
+import { isAnyLogMissing, logIncludesStepDowns, membersToBlockMajority } from './logCoverage.ts';
 import { isNoticedAfterSkippedTerms } from './lossEvidence.ts';
 import { diagnoseMajorityMissing } from './missingMembers.ts';
 import { isNotRunning } from './stateIndex.ts';
@@ -20,9 +20,11 @@ const SHUTDOWN_MS = 30_000;
 function errorsAboutLeader({ evidence, leader, old, noticed, timeout }: LeaderLossFacts): LossEvidenceLine[] {
   const waited = (evidence.parts.profile.reactions.followerTimeout + 1) * timeout;
   const since = Math.max(noticed.at - waited, old?.proof.kind === 'won' || old?.proof.kind === 'follows' ? old.proof.at : -Infinity);
+  // If the leader's restart is the first sign of the loss, later errors are about a process that isn't listening yet.
+  const restartedAt = old?.end?.kind === 'start' && old.end === noticed ? noticed.at : Infinity;
   return evidence
     .find('link', since, noticed.latest + SAME_EVENT_MS)
-    .filter((line) => line.peer === leader && !isReopenedAtOnce(evidence, line));
+    .filter((line) => line.peer === leader && line.at < restartedAt && !isReopenedAtOnce(evidence, line));
 }
 
 /** Erlang gives up on a node after 45 to 75 s of silence. By then, Ra has long replaced the leaders on it. */
@@ -241,11 +243,19 @@ const diagnosePeersUnheard: LeaderLossCauseDetector = ({ links, quorumLost, old,
   return { cause: 'network', certain: false, rivals: ['stalled', 'ended'], isTie: true, who, went };
 };
 
-/** Cause rule: the leader's restart is the first sign of the loss, and its successor restarted too, as after a power failure. */
+/**
+ * Cause rule: the leader's restart is the first sign of the loss. If its successor restarted too, as after a power failure, its process
+ * probably ended in office. Otherwise it may have been frozen or cut off, and replaced, before it ended.
+ */
 const diagnoseUnnoticedRestart: LeaderLossCauseDetector = ({ evidence, old, next, noticed, until }) => {
   if (old?.end?.kind !== 'start' || old.end !== noticed || !evidence.parts.unfiltered.has(old.leader)) return undefined;
-  if (next?.proof.kind !== 'won' || evidence.find('start', old.proof.at, until, next.leader).length === 0) return undefined;
-  return { cause: 'ended', certain: false, rivals: ['stopped'], who: [old.leader], went: buildLeaderLossStatement('restarted', [old.end]) };
+  const [who, restarted] = [[old.leader], buildLeaderLossStatement('restarted', [old.end])];
+  if (next?.proof.kind === 'won' && evidence.find('start', old.proof.at, until, next.leader).length > 0)
+    return { cause: 'ended', certain: false, rivals: ['stopped'], who, went: restarted };
+  // Only NATS's start is the first line of a new process. A stream's leader may have stepped down long before, without a line.
+  if (evidence.parts.profile.product !== 'nats' || !logIncludesStepDowns(evidence, old.leader)) return undefined;
+  const went = [...buildLeaderLossStatement('logStops', [evidence.lineBefore(old.leader, old.end.at)]), ...restarted];
+  return { cause: 'ended', certain: false, rivals: ['stalled', 'network'], isTie: true, who, went };
 };
 
 /**
