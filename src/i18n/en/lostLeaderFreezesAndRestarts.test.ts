@@ -129,3 +129,22 @@ describe('a NATS leader that starts again without a shutdown', () => {
     expect(change.went.filter(({ kind }) => kind === 'unreachable' || kind === 'noConnections')).toEqual([]);
   });
 });
+
+// n2's first attempt to join failed, because it had started before the others. 16 s later, the leader n1 was frozen.
+describe('a failed attempt to join', () => {
+  it('isn’t cited if the server joined and had a leader before the loss', () => {
+    const summary = words.summary(explain('nomadLeaderFrozen'));
+    expect(summary).not.toMatch(/refused\.|list of members|just started/);
+    expect(summary).toContain('i/o timeout');
+  });
+
+  it('isn’t cited if the server joined, even if it never names a leader', () => {
+    const report = explain('nomadLeaderFrozen', /log/, (text) => text.replace(/last-leader-addr=127.*/, ''));
+    expect(report.details.map(words.statement).join(' ')).not.toContain('connection refused');
+  });
+
+  it('is cited if no line shows that the server joined', () => {
+    const report = explain('nomadLeaderFrozen', /log/, (text) => text.replace(/^.*join completed.*\n/m, ''));
+    expect(words.summary(report)).toContain('127.0.0.1:5372 failed: connection refused');
+  });
+});

@@ -60,7 +60,12 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
     ),
     ...unreportedSymptoms(report, lines),
     ...groupsOf(
-      connections.filter((line) => !hadRecovered(index, report, line) && !line.evidence.some((item) => isErrorOnReturn(states, item))),
+      connections.filter(
+        (line) =>
+          !hadRecovered(index, report, line) &&
+          !hadJoinedSince(lines, line, period.at) &&
+          !line.evidence.some((item) => isErrorOnReturn(states, item)),
+      ),
       ({ peer }) => peer,
       MAX_PEERS,
     ).flatMap(connectionStatement),
@@ -90,11 +95,24 @@ function withoutFinishedStarts(
         ...(['reachedByLeader', 'follows', 'won'] as const).map((kind) => index.all(kind, member)[0]),
         index.all('linkUp').find(({ peer, detail }) => peer === member && detail === 'asLeader'),
       ];
-      const joinedAt = Math.min(...signs.map((sign) => sign?.at ?? Infinity));
-      return joinedAt < (changes[main]?.at ?? Infinity) ? own.filter(({ at }) => at >= startedAt && at <= joinedAt) : [];
+      const changedAt = changes[main]?.at ?? Infinity;
+      const ledAt = Math.min(...signs.map((sign) => sign?.at ?? Infinity));
+      const joinedAt = ledAt < changedAt ? ledAt : (completedJoin(index, member, own)?.at ?? Infinity);
+      return joinedAt < changedAt ? own.filter(({ at }) => at >= startedAt && at <= joinedAt) : [];
     }),
   );
   return lines.filter((line) => !finished.has(line));
+}
+
+const JOIN_COMPLETED = /retry join completed|Join (?:cluster|LAN) completed/;
+
+/**
+ * A hashicorp/raft follower doesn't log its first leader, and names it only on losing it. Returns the line with which such a member had
+ * joined the others before that.
+ */
+function completedJoin(index: EvidenceIndex, member: string, own: readonly NearbyLine[]): NearbyLine | undefined {
+  const lost = index.all('missed', member).find(({ peer }) => peer !== undefined);
+  return lost && own.find(({ at, text }) => at < lost.at && JOIN_COMPLETED.test(text));
 }
 
 /** Searches the lines around each member's last start or crash up to `period.at`, which may be many lines away from the loss. */
@@ -271,6 +289,14 @@ function failedConnections(lines: readonly SearchedLine[]): DetailLine[] {
 function hadRecovered(index: EvidenceIndex, { changes, main, electionTimeout }: LeaderChangeReport, { by, peer, at }: DetailLine): boolean {
   const until = (changes[main]?.at ?? -Infinity) - 2 * electionTimeout.ms;
   return at < until && index.find('linkUp', at, until, by).some((line) => line.peer === peer);
+}
+
+/** Returns whether a line is about a failed attempt to join, and a later attempt had succeeded by `time`. */
+function hadJoinedSince(lines: readonly NearbyLine[], failed: DetailLine, time: number): boolean {
+  return (
+    /failed to join/i.test(failed.text) &&
+    lines.some(({ by, at, text }) => by === failed.by && at >= failed.at && at < time && JOIN_COMPLETED.test(text))
+  );
 }
 
 function connectionStatement(lines: readonly DetailLine[]): LeaderLossStatement[] {
