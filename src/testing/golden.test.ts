@@ -11,7 +11,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { decidingRuleOf } from '../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../session/facts/why/citedRule.ts';
 import { listEventSideEffects } from '../i18n/en/events/eventEffects.ts';
 import { englishWords } from '../i18n/en/en.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';
@@ -42,7 +42,7 @@ const told = [
 ];
 
 function line(event: TraceEvent): string {
-  const clauses = [{ text: englishWords.happened(event), rule: decidingRuleOf(event) }, ...listEventSideEffects(event)].map(
+  const clauses = [{ text: englishWords.happened(event), rule: citedRuleOfEvent(event) }, ...listEventSideEffects(event)].map(
     ({ text, rule }) => `${plainText(text)}${rule === null ? '' : ` [${ruleDescriptions[rule].section}]`}`,
   );
   const place = `${String(event.id).padStart(4)} ${String(event.time).padStart(9)} ${(event.node ?? '–').padEnd(3)}`;

@@ -8,7 +8,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EventSignificance, classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
 import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -165,7 +165,7 @@ const EventRow = memo(function EventRow({ event, future }: { event: TraceEvent; 
   const cluster = useCluster();
   const selected = useClusterState(({ selection }) => selection?.kind === 'event' && selection.event === event.id);
   const { happened } = useAllWords();
-  const ruling = decidingRuleOf(event);
+  const ruling = citedRuleOfEvent(event);
   const go = (): void => {
     cluster.seekEvent(event.id);
     cluster.select({ kind: 'event', event: event.id, followsCursor: true });

@@ -14,7 +14,7 @@ import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/why
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useShowsEverything } from '../../state/frameParts.ts';
@@ -245,7 +245,7 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   const bugs = useClusterState(({ frame }) => revealedBugs(frame), 'shallow');
   const isViolation = useClusterState(({ frame }) => frame.invariants.some(({ violation }) => violation?.event === event.id));
   const why = useMemo(
-    () => ({ ...explainEvent(events, event), remarks: changedRuleRemarks(bugs, [decidingRuleOf(event) ?? ''], isViolation) }),
+    () => ({ ...explainEvent(events, event), remarks: changedRuleRemarks(bugs, [citedRuleOfEvent(event) ?? ''], isViolation) }),
     [events, event, bugs, isViolation],
   );
   return (

@@ -11,7 +11,7 @@ import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
-import { decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleIcon, PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -82,7 +82,7 @@ function CurrentEventSummary() {
     );
   }
   const answer = words.happened(event);
-  const rule = decidingRuleOf(event);
+  const rule = citedRuleOfEvent(event);
   const sections = rule === null ? [] : [ruleDescriptions[rule].section];
   // During playback, screen readers announce the headline instead.
   const spoken = playing ? null : <LiveAnnouncement text={plainText(answer)} minIntervalMs={ANNOUNCE_INTERVAL_MS} />;
