@@ -68,6 +68,8 @@ export interface TraceEvent {
   readonly notes: readonly Note[];
   /** Set if the node began this step in a joint configuration. The `needed` and `copies` of its notes then cover only the new voters. */
   readonly isJoint?: true;
+  /** Set if the node had no lease for a read because its CheckQuorum option is off. */
+  readonly lacksCheckQuorum?: true;
   /** The client's step, in an event of kind `client`. */
   readonly client?: AutoClientStep;
   /** Set on a `pause` or `resume` that the simulation generated because the node is slow. */

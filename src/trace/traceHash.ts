@@ -8,11 +8,12 @@ export function createTraceHash(): IncrementalHashState {
 }
 
 /**
- * Adds the JSON of `event` to the hash. Renaming or reordering any field of an event changes the result. `isJoint` is left out,
- * because the hashes in existing links and scenarios don't include it.
+ * Adds the JSON of `event` to the hash. Renaming or reordering any field of an event changes the result. `isJoint` and
+ * `lacksCheckQuorum` are left out, because the hashes in existing links and scenarios don't include them.
  */
 export function hashEvent(hash: IncrementalHashState, event: TraceEvent): void {
-  addTextToHash(hash, JSON.stringify(event.isJoint ? { ...event, isJoint: undefined } : event));
+  const hashed = event.isJoint || event.lacksCheckQuorum ? { ...event, isJoint: undefined, lacksCheckQuorum: undefined } : event;
+  addTextToHash(hash, JSON.stringify(hashed));
 }
 
 /** Returns the hash of the events so far, as 16 hexadecimal digits. */

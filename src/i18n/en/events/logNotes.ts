@@ -306,8 +306,7 @@ function snapshotInstalled(values: NoteValuesByKind['snapshotInstalled'], { who 
 const MAX_NAME_LENGTH = 24;
 
 /** A note without `sinceMs` doesn't record which of these conditions failed. */
-const LEASE_CONDITIONS =
-  'there is none while CheckQuorum is off, after it has told a successor to take over, or until a majority confirms a recent round';
+const LEASE_CONDITIONS = 'there is none after it has told a successor to take over, or until a majority confirms a recent round';
 
 export const requestSentences = {
   requestRefused: ({ op, reason }, { who }) =>
@@ -330,9 +329,10 @@ export const requestSentences = {
       `t${commitTerm} ≠ t${currentTerm}`,
     );
   },
-  leaseMissing: ({ leaseMs, sinceMs }, { who }) => {
+  leaseMissing: ({ leaseMs, sinceMs }, { event, who }) => {
     const asks = '. It asks a majority instead';
     const done = say`${who} holds no lease`;
+    if (event.lacksCheckQuorum) return sentenceWithReason(done, `a lease needs CheckQuorum, which is off${asks}`);
     if (sinceMs === null) return sentenceWithReason(done, `${LEASE_CONDITIONS}${asks}`);
     const [since, lasts] = [formatMs(sinceMs), formatMs(leaseMs)];
     return sentenceWithReason(

@@ -81,7 +81,7 @@ export const readNoteCases = {
     ],
     [
       note('leaseMissing', 'leaseMs', { request: 3, leaseMs: 136, sinceMs: null }),
-      'S2 holds no lease: there is none while CheckQuorum is off, after it has told a successor to take over, or until a majority confirms a recent round. It asks a majority instead.',
+      'S2 holds no lease: there is none after it has told a successor to take over, or until a majority confirms a recent round. It asks a majority instead.',
       null,
     ],
   ],
