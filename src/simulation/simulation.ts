@@ -363,11 +363,7 @@ export class Simulation {
       event.notes = outcome.notes;
       const config = outcome.notes.find((note) => note.what === 'configInForce')?.values.before ?? slot.node?.config;
       if (config !== undefined && isJoint(config)) event.isJoint = true;
-      if (
-        event.command?.type === 'read' &&
-        slot.node?.options.checkQuorum === false &&
-        outcome.notes.some(({ what }) => what === 'leaseMissing')
-      )
+      if (slot.node?.options.checkQuorum === false && outcome.notes.some(({ what }) => what === 'leaseMissing'))
         event.lacksCheckQuorum = true;
       if (outcome.replies.length > 0) {
         resolveClientRequests(state, outcome.replies);

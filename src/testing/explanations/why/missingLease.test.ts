@@ -15,6 +15,13 @@ it('names CheckQuorum, and not clock drift, if the option is off', async () => {
   expect(rule).toMatch(/^A lease needs CheckQuorum/);
 });
 
+it('names CheckQuorum for a read that waited at a paused leader', async () => {
+  const player = await startLedByS1(3, { checkQuorum: false });
+  for (const command of [{ type: 'pause', node: 'S1' }, leaseRead, { type: 'resume', node: 'S1' }] as const) await player.give(command);
+  await player.wait(5);
+  expect(whyLatest(player, 'leaseMissing').answer).toContain('a lease needs CheckQuorum, which is off.');
+});
+
 it('hashes such a read as existing links do', async () => {
   const player = await startLedByS1(3, { checkQuorum: false });
   await player.give(leaseRead);
