@@ -248,7 +248,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
   const passed = { kind: 'passed', passed: 2, of: 2, first: null } as const;
   const handed: readonly (readonly [string, string, CodeAnswerRow['verdict'], string])[] = [
     ['Ann', link('Ann', 'a'), { ...passed, kind: 'notYet', passed: 1 }, 'not counted'],
-    ['Ben', link('Ann', 'b'), passed, 'not counted'],
+    ['Ben', link('Ann', 'b'), passed, 'not their link'],
     ['Ann', link('Ann', 'b'), passed, 'passed'],
     ['Ann', link('Ann', 'c'), passed, 'not counted'],
     ['Cy', link('Cy', 'd'), { kind: 'stuck' }, 'not judged'],
@@ -263,7 +263,7 @@ it('code homework counts as passed only the graded answers that are no duplicate
   const markup = await html(<CodeSubmissionsTable batch={{ ...read, rows, terms: { seed: 1, version: '1' } }} />);
 
   const totals = [...markup.matchAll(/<strong>([^<]+)<\/strong> ([^<]*)/g)].map(([, count, what]) => `${count} ${what}`);
-  expect(totals).toEqual(['1 of 5 passed', '2 not yet', '1 not judged', '3 not counted']);
+  expect(totals).toEqual(['1 of 6 passed', '2 not yet', '1 not judged', '1 without a valid answer', '2 not counted']);
   const cells = markup.match(/<td[^>]*data-is.*?<\/td>/g) ?? [];
   expect(cells.map(textOf)).toEqual(handed.map((each) => each[3]));
   expect(cells.filter((cell) => cell.includes(CHECK_MARK) || cell.includes('data-is="passed"'))).toEqual([cells[2]]);
