@@ -144,6 +144,8 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   laterTermOfNonVoter: ({ who, whom }) =>
     `${whom} isn’t a voter, but it answered ${who} with a later term. A leader has to step down then.`,
   added: ({ whom }) => `The cluster added ${whom} as a voter, and got no reply from there.`,
+  addedAgain: ({ who, was }) => `${who} ${was} later added again.`,
+  addedAgainAsNonVoter: ({ who, was, isPlural }) => `${who} ${was} later added again, as ${isPlural ? 'non-voters' : 'a non-voter'}.`,
   removed: ({ who, was }) => `${who} ${was} removed from the cluster.`,
   twoVoters: () => 'The lines show only two voters at that time, and one of two can’t lead alone. Three nodes can lose one.',
   signal: ({ who, was }) => `${who} ${was} told to stop.`,

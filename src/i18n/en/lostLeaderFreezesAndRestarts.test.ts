@@ -148,3 +148,17 @@ describe('a failed attempt to join', () => {
     expect(words.summary(report)).toContain('127.0.0.1:5372 failed: connection refused');
   });
 });
+
+// The follower n1 was frozen for 20 s. The leader n3 removed it, and added it as a non-voter when it woke.
+describe('a removed member', () => {
+  it('is reported as added again', () => {
+    const report = explain('consulFollowerFrozen');
+    expect(words.summary(report)).toMatch(/removed from the cluster\. \S+ was later added again, as a non-voter\./);
+    expect(report.memberStates.filter(({ state }) => state === 'removed').map(({ from, until }) => until - from)).toEqual([12_153]);
+  });
+
+  it('isn’t called a non-voter if it was added as a voter', () => {
+    const report = explain('consulFollowerFrozen', /log/, (text) => text.replace('AddNonvoter', 'AddVoter'));
+    expect(words.summary(report)).toContain('was later added again.');
+  });
+});

@@ -115,6 +115,8 @@ export type LeaderLossStatementKind =
   | 'laterTermOfNonVoter'
   | 'campaignOfNonVoter'
   | 'added'
+  | 'addedAgain'
+  | 'addedAgainAsNonVoter'
   | 'removed'
   | 'twoVoters'
   // Events in the process, the machine or the network.

@@ -71,7 +71,8 @@ class MemberStateTracker {
     if (writer !== undefined) this.#onOwnLine(writer, item);
     const subject = item.peer === undefined ? writer : this.#members.get(item.peer);
     if (kind === 'removed' && subject !== undefined) this.#declare(subject, item);
-    else if (kind === 'added' && subject?.absence?.declared?.kind === 'removed') this.#onAddedAgain(subject, item);
+    else if ((kind === 'added' || kind === 'addedNonVoter') && subject?.absence?.declared?.kind === 'removed')
+      this.#onAddedAgain(subject, item);
     else if (kind === 'link' && item.error === 'removed') this.#declare(writer, item);
     else if ((kind === 'link' || kind === 'noContact') && peer !== undefined) this.#onError(writer, peer, item);
     else if (CONTACT_KINDS.has(kind) && peer !== undefined) this.#onContact(writer, peer, item);

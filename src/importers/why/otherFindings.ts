@@ -60,6 +60,17 @@ function termsWithoutWinner(evidence: EvidenceIndex, tenure: LeaderTenure | unde
   return buildLeaderLossStatement('laterElection', shown, extentOf(evidence, shown));
 }
 
+/** Says which of the removed members were added again after their last removal, and whether they had a vote in the end. */
+function laterAdditions(evidence: EvidenceIndex, removed: readonly string[]): LeaderLossStatement[] {
+  const additions = removed.flatMap((member) => {
+    const removedAt = evidence.all('removed').findLast(({ by, peer = by }) => peer === member)?.latest ?? Infinity;
+    return evidence.find(['added', 'addedNonVoter'], removedAt + 1, Infinity).findLast(({ peer }) => peer === member) ?? [];
+  });
+  return [...groupBy(additions, ({ kind }) => (kind === 'added' ? 'addedAgain' : 'addedAgainAsNonVoter'))].flatMap(([kind, lines]) =>
+    buildLeaderLossStatement(kind, lines, { who: lines.flatMap(({ peer }) => peer ?? []), whom: [] }),
+  );
+}
+
 /**
  * Returns statements about other problems in the logs, such as a full disk or a crash. The worst comes first, because the summary
  * repeats it.
@@ -79,6 +90,7 @@ export function findGeneralHealthProblems(
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,
   );
+  const removedMembers = [...new Set(removed.map(({ by, peer = by }) => peer))];
   // The last requests of an election can be answered after it is won.
   const settled = since + (evidence.parts.isTimed ? evidence.electionTimeout.ms / 10 : 0);
   const elections = summarizeElections(evidence, settled + 1, Infinity).filter(({ at }) => at > settled);
@@ -101,7 +113,8 @@ export function findGeneralHealthProblems(
     ...buildLeaderLossStatement('forcedMembers', evidence.all('forcedMembers')),
     ...buildLeaderLossStatement('discardedEntries', evidence.all('discardedEntries')),
     ...buildLeaderLossStatement('restoredSnapshot', evidence.all('restoredSnapshot')),
-    ...buildLeaderLossStatement('removed', removed, { who: [...new Set(removed.map(({ by, peer = by }) => peer))] }),
+    ...buildLeaderLossStatement('removed', removed, { who: removedMembers }),
+    ...laterAdditions(evidence, removedMembers),
     ...buildLeaderLossStatement('rejectedAsRemoved', failed('removed')),
     ...buildLeaderLossStatement('badCertificate', failed('certificate')),
     ...stopStatements(later('signal').filter(({ by }) => toldToStop.has(by))),
