@@ -6,9 +6,9 @@ import { lostLeaderWords as words } from './lostLeader.ts';
 
 const recordings = loadExcerpts('witnesses.txt');
 
-function explain(name: string, without?: string) {
+function explain(name: string, without?: string, edit = (text: string): string => text) {
   const files = assertDefined(recordings.get(name), name).filter(([file]) => file !== `${name}/${without}.log`);
-  const report = assertDefined(importNamedTexts(files).why[0], 'a report');
+  const report = assertDefined(importNamedTexts(files.map(([file, text]) => [file, edit(text)])).why[0], 'a report');
   const change = assertDefined(report.changes.at(-1), 'a change');
   return { report, change, questions: words.questions(report, change) };
 }
@@ -64,8 +64,11 @@ it('a server that has rejoined is no longer leaving', () => {
 });
 
 it('the lines of a later restart don’t say why the leader went', () => {
-  const { questions } = explain('natsReplaced');
-  expect(questions.map(({ statements }) => statements.some(({ kind }) => kind === 'noConnections'))).toEqual([false, true]);
+  const citesWait = (edit?: (text: string) => string): boolean[] =>
+    explain('natsReplaced', undefined, edit).questions.map(({ statements }) => statements.some(({ kind }) => kind === 'noConnections'));
+  expect(citesWait()).toEqual([false, false]);
+  // A wait for routes that lasts beyond the first second is no routine, and may explain the delay.
+  expect(citesWait((text) => text.replace('13:44:31.260243', '13:44:32.260243'))).toEqual([false, true]);
 });
 
 it('a server that died before the leader won isn’t blamed for its loss', () => {
