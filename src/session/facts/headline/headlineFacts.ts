@@ -62,7 +62,7 @@ export type ClusterHeadlineFacts =
       readonly task: OngoingLeaderOperation | null;
       readonly detail: LeaderHeadlineDetail;
       readonly hasOneWayCut: boolean;
-      /** True if some node's configuration lacks another node. Lists of reachable peers leave such a node out. */
+      /** True if a node whose reachable peers may be listed lacks another node in its configuration. The list leaves that node out. */
       readonly hasOutsiders: boolean;
     }
   /** `wasLed` is true if a leader was already elected in this term or a later one. */
@@ -164,6 +164,8 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
   const { id, currentTerm: term, config } = leader;
   const challenge = findHigherTermRivals(frame, leader);
   const free = blockedBy === null && rivals.length === 0;
+  const detail = leaderHeadlineDetail(frame, leader, checkQuorum);
+  const described = frame.nodes.filter(({ id, role }) => role === 'leader' || (detail.kind === 'deposed' && detail.by === id));
   return {
     kind: 'leads',
     leader: id,
@@ -177,9 +179,9 @@ function leaderHeadline(frame: Frame, leader: NodeFrame, { checkQuorum }: RaftOp
     replaced: replacedLeaders(frame),
     challenge,
     task: free && replaced.length === 0 && challenge === null ? ongoingLeaderOperation(frame, leader) : null,
-    detail: leaderHeadlineDetail(frame, leader, checkQuorum),
+    detail,
     hasOneWayCut: hasOneWayCut(frame),
-    hasOutsiders: frame.nodes.some((node) => otherMembers(node.config, node.id).length < frame.nodes.length - 1),
+    hasOutsiders: described.some(({ id, config }) => otherMembers(config, id).length < frame.nodes.length - 1),
   };
 }
 
