@@ -41,7 +41,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
     // Without CheckQuorum there is no lease, so the read falls back to ReadIndex.
     await sendRead(playground, 'x', 'by lease');
-    await expect(page.getByText('A lease needs CheckQuorum')).toBeVisible();
+    await expect(page.getByText('A lease needs CheckQuorum. Without it')).toBeVisible();
     await expect(playground.newestRequest).toContainText('waiting');
     await playground.cluster.answer();
     await expect(playground.newestRequest).toContainText('read x (lease) is 7');
