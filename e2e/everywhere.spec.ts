@@ -211,7 +211,7 @@ test.describe('with motion', () => {
     await playground.key('End');
     await expect(page.getByRole('row', { name: 'nextIndex backoffs' }).getByRole('cell')).toHaveText(['24', '2']);
     await page.getByRole('button', { name: 'Leave' }).click();
-    await expect(page.getByRole('region', { name: 'Cluster' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Cluster', exact: true })).toBeVisible();
   });
 });
 
