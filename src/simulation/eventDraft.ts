@@ -1,5 +1,6 @@
 /** The trace event under construction between `Simulation.next` and `Simulation.complete`. */
 import type { Mutable } from '../base/typeLevel.ts';
+import { isJoint } from '../raft/configAt.ts';
 import type { Message } from '../raft/messages.ts';
 import type { Envelope, EventKind, TraceEvent } from '../trace/event.ts';
 import type { EventId } from '../trace/ids.ts';
@@ -41,4 +42,14 @@ export function createEventDraft(
     error: null,
   };
   return { event, slot, gated: EMPTY_LIST };
+}
+
+/** Adds a step's notes to its event, with the facts that their sentences need. A note can't hold those, because links contain its hash. */
+export function setEventNotes({ event, slot }: TraceEventDraft, notes: TraceEvent['notes']): void {
+  event.notes = notes;
+  const node = slot?.node;
+  if (!node) return;
+  const configAtStart = notes.find((note) => note.what === 'configInForce')?.values.before ?? node.config;
+  if (isJoint(configAtStart)) event.isJoint = true;
+  if (!node.options.checkQuorum && notes.some(({ what }) => what === 'leaseMissing')) event.lacksCheckQuorum = true;
 }

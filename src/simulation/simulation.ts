@@ -12,7 +12,6 @@
  */
 import { assert, assertDefined } from '../base/assert.ts';
 import { heapPop } from '../base/heap.ts';
-import { isJoint } from '../raft/configAt.ts';
 import type { NodeStartParams } from '../raft/node.ts';
 import { nextDeadline } from '../raft/step.ts';
 import type { NodeStepEffects } from '../raft/contract.ts';
@@ -29,7 +28,7 @@ import type { SimulatedClient } from './clientActor.ts';
 import { floorToMicros, toLocalTime, toVirtualTime } from './clock.ts';
 import { handleWriteCompletion } from './writeCompletion.ts';
 import { executeCommand } from './commands.ts';
-import { createEventDraft, type TraceEventDraft } from './eventDraft.ts';
+import { createEventDraft, setEventNotes, type TraceEventDraft } from './eventDraft.ts';
 import { LimitReached, checkRunLimits, checkInFlightLimit } from './limits.ts';
 import { NO_NODE_OPERATION, type NodeProcessOperation } from './nodeWork.ts';
 import { findPrecomputableNodeSteps, type PrecomputableNodeSteps } from './lookahead.ts';
@@ -360,11 +359,7 @@ export class Simulation {
     if (slot !== null && outcome !== null) {
       applyNodeStepEffects(state, draft, slot, outcome);
       event.persist = outcome.persist;
-      event.notes = outcome.notes;
-      const config = outcome.notes.find((note) => note.what === 'configInForce')?.values.before ?? slot.node?.config;
-      if (config !== undefined && isJoint(config)) event.isJoint = true;
-      if (slot.node?.options.checkQuorum === false && outcome.notes.some(({ what }) => what === 'leaseMissing'))
-        event.lacksCheckQuorum = true;
+      setEventNotes(draft, outcome.notes);
       if (outcome.replies.length > 0) {
         resolveClientRequests(state, outcome.replies);
         event.replies = [...event.replies, ...outcome.replies];
