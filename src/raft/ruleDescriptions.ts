@@ -161,7 +161,7 @@ export const ruleDescriptions = {
   },
   givesUpTransfer: {
     section: 'T3.10',
-    sentence: 'A leader gives up handing over after an election timeout.',
+    sentence: 'A leader gives up handing over after an election timeout, or when its successor is no longer a voter.',
   },
   changeRests: {
     section: 'T3.10, P6',

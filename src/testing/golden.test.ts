@@ -11,7 +11,7 @@ import { libraryScenarios } from '../scenarios/library.ts';
 import { runScenario } from '../scenarios/runner.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
 import type { TraceEvent } from '../trace/event.ts';
-import { citedRuleOfEvent } from '../session/facts/why/citedRule.ts';
+import { citedRuleOfEvent } from '../trace/citedRule.ts';
 import { listEventSideEffects } from '../i18n/en/events/eventEffects.ts';
 import { englishWords } from '../i18n/en/en.ts';
 import { englishScenarioReasonFormatter } from '../i18n/en/scenarioReasons.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RuleId } from '../raft/ruleDescriptions.ts';
 import { createSameThreadSimulation } from '../session/engine/inlineWorld.ts';
-import { didRuleAffectEvent } from '../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../trace/ruleFirings.ts';
 import { decodeScenario } from '../scenarios/decode/decode.ts';
 import { libraryScenarios } from '../scenarios/library.ts';
 import { exampleScenariosByRule, type RuleExampleScenarioRef } from '../scenarios/ruleExamples.ts';

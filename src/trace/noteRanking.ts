@@ -1,11 +1,8 @@
-// Picks the most important of the reasons recorded in an event (`Note`s) to show to the user, and determines which Raft rules
-// decided something in an event.
+// Picks the most important of the reasons recorded in an event (`Note`s) to show to the user.
 
 import type { Note, NoteKind } from '../raft/notes.ts';
-import type { RuleId } from '../raft/ruleDescriptions.ts';
 import type { Role } from '../raft/types.ts';
 import type { TraceEvent } from './event.ts';
-import type { EventId, VirtualMs } from './ids.ts';
 import { isClientRequestCommand } from './request.ts';
 
 /**
@@ -19,13 +16,6 @@ export function pickEventSummaryNote({ kind, error, refused, command, notes }: T
   return isClientRequestCommand(command)
     ? mostImportantNote(notes.filter(({ what }) => responseNoteKinds.has(what)))
     : mostImportantNote(notes);
-}
-
-/** Returns the Raft rule behind the most important of the reasons (`Note`s) recorded in the event, or null if there is none. */
-export function decidingRuleOf(event: TraceEvent): RuleId | null {
-  const note = pickEventSummaryNote(event);
-  // A completed write matters because of the messages that waited for it.
-  return event.kind === 'disk' && event.error === null && note === null ? 'persistsFirst' : (note?.rule ?? null);
 }
 
 /**
@@ -149,30 +139,3 @@ const weights: Record<Exclude<NoteKind, 'steppedDown' | 'commitAdvanced' | 'appe
   commandRepeated: 81,
   sessionRefused: 81,
 };
-
-// A rule has *fired* in an event if it decided the result. Merely being called doesn't count.
-
-/** How often a rule has decided something up to a given moment, with the event and time at which it last did. */
-export interface RuleFiringStats {
-  /** The number of events in which the rule fired. */
-  readonly times: number;
-  readonly event: EventId;
-  readonly time: VirtualMs;
-}
-
-/** For each Raft rule that has decided something in a run, how often it has done so and when it last did. */
-export type FiringStatsByRule = Readonly<Partial<Record<RuleId, RuleFiringStats>>>;
-
-/**
- * Returns the Raft rule behind the decision that `note` (a reason recorded in an event) reports. Null if the note cites a rule
- * that had no effect.
- */
-export function ruleFiredByNote({ what, rule }: Note): RuleId | null {
-  // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
-  return what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack') ? null : rule;
-}
-
-/** Returns true if the Raft rule `rule` decided something in `event`. */
-export function didRuleAffectEvent(event: TraceEvent, rule: RuleId): boolean {
-  return event.notes.some((note) => ruleFiredByNote(note) === rule);
-}

@@ -14,7 +14,7 @@ import type { AutoClientState } from '../../trace/client.ts';
 import type { CustomLink, LinkEnd, NetworkSettings, RunCommand } from '../../trace/command.ts';
 import type { Envelope, ReadonlyNodeView, RequestRecord } from '../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
+import type { FiringStatsByRule } from '../../trace/ruleFirings.ts';
 import type { Violation } from '../../trace/verdict.ts';
 import type { RunMetrics, RunIndependentPosition } from './comparison.ts';
 import type { RecentClientOperations } from './clientOperations.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { libraryScenarios } from '../../scenarios/library.ts';
-import { didRuleAffectEvent } from '../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../trace/ruleFirings.ts';
 import { replayEventWithBug } from './dryRun.ts';
 import { openScenario } from './scenarioDocuments.ts';
 import { TestPage } from './page.testkit.ts';

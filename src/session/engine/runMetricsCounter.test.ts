@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
-import { didRuleAffectEvent } from '../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../trace/ruleFirings.ts';
 import { TestPage, threeNodeSetup } from './page.testkit.ts';
 
 let page: TestPage;

@@ -7,7 +7,7 @@ import type { Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
-import { ruleFiredByNote, type RuleFiringStats, type FiringStatsByRule } from '../../trace/noteRanking.ts';
+import { ruleFiredByNote, type RuleFiringStats, type FiringStatsByRule } from '../../trace/ruleFirings.ts';
 import type { RunMetrics } from '../contract/comparison.ts';
 import type { TermColorSlots } from '../facts/termColorSlots.ts';
 import { initialTermColorSlots, assignTermColor } from '../facts/assignTermColors.ts';
@@ -55,7 +55,7 @@ export class RunMetricsCounter {
     if (disturbed) this.#disturbedAt = time;
     let mayChangeLeader = disturbed;
     for (const note of notes) {
-      this.#countFiring(ruleFiredByNote(note), event);
+      this.#countFiring(ruleFiredByNote(note, event), event);
       switch (note.what) {
         case 'electionStarted':
           this.#elections += 1;

@@ -1,6 +1,8 @@
 /** DOM tests of the *Figure 2* tab. */
 import { within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { ruleDescriptions } from '../../raft/ruleDescriptions.ts';
+import { settle } from './support/page.tsx';
 import { labelled, textsIn } from './support/queries.ts';
 import { user } from './support/input.ts';
 import { openSampleRun } from './support/sampleRun.ts';
@@ -28,4 +30,18 @@ it('steps through the firings of a rule, and compares the run with one that brea
   await user.click(within(panel).getByText('Lead with a majority of all voters.'));
   await user.click(within(panel).getByText('Compare both'));
   expect(page.store.getState().second?.store.getState().setup.cluster.bugs).toEqual(['half-is-enough']);
+});
+
+it('highlights and counts the handover rule, not the election timeout, for an election that TimeoutNow starts', async () => {
+  const { page, cluster, state } = await openSampleRun({ panel: 'figure2' });
+  await cluster.step({ repeat: 1, steps: [{ transfer: { from: 'S2', to: 'S1' } }, { run: 25 }] });
+  const election = state().events.findLast(({ notes }) => notes.some(({ what }) => what === 'electionStarted'));
+  expect(election?.message?.message.type).toBe('TimeoutNow');
+  page.first.seekEvent(election?.id ?? 0);
+  await settle();
+
+  const panel = labelled('Figure 2, at work');
+  expect(textsIn(panel, '[data-lit] > :first-child')).toEqual([ruleDescriptions.transfersLeadership.sentence]);
+  const timeoutRow = within(panel).getByRole('button', { name: /^Start an election after a timeout/ });
+  expect(textsIn(timeoutRow, 'span').slice(1)).toEqual(['0.020', '1', 'fired once']);
 });

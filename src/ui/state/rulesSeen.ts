@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { ruleDescriptions, type RuleId } from '../../raft/ruleDescriptions.ts';
 import { createLocalStorageItem } from '../../session/page/storage/deviceStorage.ts';
 import type { PageController } from '../../session/contract/page.ts';
-import type { FiringStatsByRule } from '../../trace/noteRanking.ts';
+import type { FiringStatsByRule } from '../../trace/ruleFirings.ts';
 import { PersistentStore } from './persistentStore.ts';
 
 type RulesSeen = ReadonlySet<RuleId>;

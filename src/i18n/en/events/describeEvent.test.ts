@@ -4,7 +4,7 @@ import { note } from '../../../raft/notes.ts';
 import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import type { EventKind, TraceEvent } from '../../../trace/event.ts';
-import { decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../../../trace/citedRule.ts';
 import {
   appendEntries,
   appendEntriesReply,
@@ -25,7 +25,7 @@ const inBrief = (event: TraceEvent): string => plainText(describeEventBriefly(ev
 /** Returns the event's sentence, deciding rule and side effects. */
 const all = (event: TraceEvent) => ({
   text: told(event),
-  rule: decidingRuleOf(event),
+  rule: citedRuleOfEvent(event),
   more: listEventSideEffects(event).map((each) => ({ ...each, text: plainText(each.text) })),
 });
 

@@ -1,8 +1,9 @@
 /** Describes the single decisions in an event, each with its rule and numbers, for the inspector and for Figure 2. */
 import type { RuleId } from '../../../raft/ruleDescriptions.ts';
-import { citedRuleOf, citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
+import { citedRuleOf, citedRuleOfEvent } from '../../../trace/citedRule.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { pickEventSummaryNote, ruleFiredByNote } from '../../../trace/noteRanking.ts';
+import { pickEventSummaryNote } from '../../../trace/noteRanking.ts';
+import { ruleFiredByNote } from '../../../trace/ruleFirings.ts';
 import type { RichText } from '../../text.ts';
 import { buildEventSentence, describeLostMessage, describeNote, withOwner } from './describeEvent.ts';
 
@@ -23,7 +24,7 @@ export function mainRuleDecisionOf(event: TraceEvent): Pick<EventSideEffect, 'ru
 
 /** Describes what `rule` decided in `event`, with the numbers that it compared. Null if the rule didn't fire in this event. */
 export function describeRuleDecision(event: TraceEvent, rule: RuleId): EventSideEffect | null {
-  const note = event.notes.find((each) => ruleFiredByNote(each) === rule);
+  const note = event.notes.find((each) => ruleFiredByNote(each, event) === rule);
   if (note === undefined) return null;
   // A completed write matters because of what was waiting for it, and only the event's sentence says that.
   const { full, numbers } = note.what === 'durable' ? buildEventSentence(event) : describeNote(event, note);

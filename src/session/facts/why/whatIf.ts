@@ -10,7 +10,7 @@ import { mostImportantNote } from '../../../trace/noteRanking.ts';
 import type { DryRunResult, CrashImpact } from '../../contract/dryRun.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
 import { entryCommitStatus, findNode, termAt } from '../clusterFacts.ts';
-import { citedRuleOf } from './citedRule.ts';
+import { citedRuleOf } from '../../../trace/citedRule.ts';
 import { ruleCallToEvidence } from './ruleCallChecks.ts';
 import {
   type ExplanationEvidenceLine,

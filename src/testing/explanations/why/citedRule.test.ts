@@ -2,7 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
-import { citedRuleOf } from '../../../session/facts/why/citedRule.ts';
+import { ruleDescriptions } from '../../../raft/ruleDescriptions.ts';
+import { citedRuleOf } from '../../../trace/citedRule.ts';
+import { ruleFiredByNote } from '../../../trace/ruleFirings.ts';
 import { startLedByS1, whyLatest } from './eventText.testkit.ts';
 
 it.each(['joint', 'single'] as const)('cites the commit rule for a finished change, with %s changes', async (membership) => {
@@ -14,12 +16,14 @@ it.each(['joint', 'single'] as const)('cites the commit rule for a finished chan
   expect(rule).toBe('An entry commits once a majority has it on disk and it’s from the leader’s own term.');
 });
 
-it('doesn’t cite a timeout for a handover whose target is no longer a voter', () => {
-  expect(citedRuleOf(note('transferTargetLeft', 'givesUpTransfer', { target: 'S2' }), { message: null })).toBe('configTakesEffect');
+it('cites a rule that covers a handover whose target is no longer a voter', () => {
+  const rule = citedRuleOf(note('transferTargetLeft', 'givesUpTransfer', { target: 'S2' }), { message: null });
+  expect(ruleDescriptions[rule].sentence).toMatch(/gives up handing over .* no longer a voter/);
 });
 
 it('doesn’t cite an expired session for a command that a later one has overtaken', () => {
   const reason = { kind: 'sequencePassed', client: 'Ann', seq: 1, lastSeq: 2 } as const;
   const refused = note('sessionRefused', 'sessionExpired', { client: 'Ann', seq: 1, index: 4, reason });
   expect(citedRuleOf(refused, { message: null })).toBe('isRepeated');
+  expect(ruleFiredByNote(refused, { message: null })).toBe('isRepeated');
 });

@@ -8,7 +8,7 @@ import type { NodeId } from '../../../raft/types.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { type EventSignificance, classifyEventSignificance } from '../../../trace/eventSignificance.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
+import { citedRuleOfEvent } from '../../../trace/citedRule.ts';
 import type { RichText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';

@@ -19,7 +19,8 @@ import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts'
 import { LatestOnlyQueue } from '../../../session/page/channel/latestOnlyQueue.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { didRuleAffectEvent, type RuleFiringStats, decidingRuleOf } from '../../../trace/noteRanking.ts';
+import { citedRuleOfEvent } from '../../../trace/citedRule.ts';
+import { didRuleAffectEvent, type RuleFiringStats } from '../../../trace/ruleFirings.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
@@ -183,7 +184,7 @@ export function Figure2Panel() {
   const playing = usePageState((state) => state.playing);
   const lit = useClusterState(({ events, frame }) => {
     const last = eventAt(events, frame.eventCount);
-    return last === null ? null : decidingRuleOf(last);
+    return last === null ? null : citedRuleOfEvent(last);
   });
   const fired = useClusterState(({ frame }) => rulesWithExampleRun.filter((rule) => frame.firings[rule] !== undefined).length);
   const list = useRef<HTMLDivElement>(null);

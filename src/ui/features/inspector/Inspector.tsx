@@ -14,7 +14,7 @@ import { locateEntryOnNodes, explainEntry } from '../../../session/facts/why/why
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope, TraceEvent } from '../../../trace/event.ts';
 import type { EventId } from '../../../trace/ids.ts';
-import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
+import { citedRuleOfEvent } from '../../../trace/citedRule.ts';
 import { Button } from '../../components/Button.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useShowsEverything } from '../../state/frameParts.ts';

@@ -11,7 +11,7 @@ import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { isLessonQuestionOpen } from '../../../session/facts/story/storyMoments.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
-import { citedRuleOfEvent } from '../../../session/facts/why/citedRule.ts';
+import { citedRuleOfEvent } from '../../../trace/citedRule.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { RoleIcon, PaperSectionTag } from '../../components/InlineMarks.tsx';

@@ -17,7 +17,7 @@ import {
   type Timeline,
   type TimelineMessage,
 } from '../../../session/facts/timeline/timelineData.ts';
-import { didRuleAffectEvent } from '../../../trace/noteRanking.ts';
+import { didRuleAffectEvent } from '../../../trace/ruleFirings.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import { type TimelineMarkKind, type TimelineMessageFilter, timelineOf, timelineStore } from '../../state/timelineStore.ts';
