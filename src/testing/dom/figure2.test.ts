@@ -34,7 +34,8 @@ it('steps through the firings of a rule, and compares the run with one that brea
 
 it('highlights and counts the handover rule, not the election timeout, for an election that TimeoutNow starts', async () => {
   const { page, cluster, state } = await openSampleRun({ panel: 'figure2' });
-  await cluster.step({ repeat: 1, steps: [{ transfer: { from: 'S2', to: 'S1' } }, { run: 25 }] });
+  await cluster.step({ transfer: { from: 'S2', to: 'S1' } });
+  await cluster.step({ run: 25 });
   const election = state().events.findLast(({ notes }) => notes.some(({ what }) => what === 'electionStarted'));
   expect(election?.message?.message.type).toBe('TimeoutNow');
   page.first.seekEvent(election?.id ?? 0);
@@ -44,4 +45,22 @@ it('highlights and counts the handover rule, not the election timeout, for an el
   expect(textsIn(panel, '[data-lit] > :first-child')).toEqual([ruleDescriptions.transfersLeadership.sentence]);
   const timeoutRow = within(panel).getByRole('button', { name: /^Start an election after a timeout/ });
   expect(textsIn(timeoutRow, 'span').slice(1)).toEqual(['0.020', '1', 'fired once']);
+});
+
+it('highlights no rule for a stale refusal, which causes no backtracking', async () => {
+  const { page, cluster, state } = await openSampleRun({ panel: 'figure2' });
+  // S3 has missed two entries, so it refuses both writes. The second refusal is stale when it arrives.
+  await cluster.step({ heal: true });
+  for (const key of ['a', 'b']) await cluster.write(key, '1', { within: 0 });
+  await cluster.step({ run: 50 });
+  const [first, second] = state().events.filter(({ notes }) => notes.some(({ rule }) => rule === 'backtrack'));
+  expect(second?.notes.map(({ what }) => what)).toEqual(['ackStale']);
+  const highlightedAt = async (event = 0) => {
+    page.first.seekEvent(event);
+    await settle();
+    return textsIn(labelled('Figure 2, at work'), '[data-lit] > :first-child');
+  };
+
+  expect(await highlightedAt(first?.id)).toEqual(['After a refusal, lower nextIndex and try again.']);
+  expect(await highlightedAt(second?.id)).toEqual([]);
 });

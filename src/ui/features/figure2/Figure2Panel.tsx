@@ -184,7 +184,10 @@ export function Figure2Panel() {
   const playing = usePageState((state) => state.playing);
   const lit = useClusterState(({ events, frame }) => {
     const last = eventAt(events, frame.eventCount);
-    return last === null ? null : citedRuleOfEvent(last);
+    if (last === null) return null;
+    // An event can cite a rule that didn't fire, as a stale refusal cites backtracking.
+    const rule = citedRuleOfEvent(last);
+    return rule !== null && didRuleAffectEvent(last, rule) ? rule : null;
   });
   const fired = useClusterState(({ frame }) => rulesWithExampleRun.filter((rule) => frame.firings[rule] !== undefined).length);
   const list = useRef<HTMLDivElement>(null);
