@@ -23,7 +23,7 @@ export function ruleFiredByNote(note: Note, event: Pick<TraceEvent, 'message'>):
   // A new session repeats nothing, user code didn't follow the cited rule, and a stale refusal causes no backtracking.
   if (what === 'sessionOpened' || what === 'unlikePaper' || (what === 'ackStale' && rule === 'backtrack')) return null;
   const cited = citedRuleOf(note, event);
-  // A timeout started the pre-vote, so its election counts for the timeout rule. Counting the reply has fired the pre-vote rule.
+  // An election after a pre-vote counts for the timeout rule. Another note of the same event already counts for the pre-vote rule.
   return cited === 'preVote' ? rule : cited;
 }
 
