@@ -93,7 +93,8 @@ export const ruleDescriptions = {
   },
   backtrack: {
     section: 'P5.3',
-    sentence: 'After a refusal the leader moves nextIndex back and tries an earlier entry.',
+    sentence:
+      'After a refusal the leader moves nextIndex back and tries an earlier entry. It ignores a refusal that it’s no longer waiting for.',
   },
   sendsAgain: {
     section: 'P5.3, T10.2.2',

@@ -27,3 +27,18 @@ it('doesn’t cite an expired session for a command that a later one has overtak
   expect(citedRuleOf(refused, { message: null })).toBe('isRepeated');
   expect(ruleFiredByNote(refused, { message: null })).toBe('isRepeated');
 });
+
+it('cites a rule that covers a stale refusal, which causes no backtracking', async () => {
+  const player = await startLedByS1(3);
+  const write = (key: string) => player.give({ type: 'propose', to: 'S1', command: { set: [key, '1'] } });
+  await player.give({ type: 'partition', groups: [['S1', 'S2']] });
+  await write('missed');
+  await player.wait(60);
+  // S3 refuses both writes. The second refusal arrives after the leader has backtracked for the first.
+  await player.give({ type: 'heal', links: null });
+  for (const key of ['a', 'b']) await write(key);
+  await player.wait(100);
+  const { answer, rule } = whyLatest(player, 'ackStale');
+  expect(answer).toMatch(/^S1 ignores .*refusal/);
+  expect(rule).toMatch(/ignores a refusal/);
+});
