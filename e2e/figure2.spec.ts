@@ -28,6 +28,22 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(rule).toBeInViewport({ ratio: 0.9 });
   });
 
+  test('the closed section is marked and in view when a rule beyond Figure 2 decides', async ({ page }) => {
+    const playground = await Playground.open(page);
+    await page.getByRole('tab', { name: 'Figure 2' }).click();
+    const summary = page.getByText('Beyond Figure 2', { exact: true });
+    const isMarked = () => summary.evaluate((element) => getComputedStyle(element, '::before').content !== 'none');
+    const leader = await playground.cluster.leader();
+    await playground.idle();
+    expect(await isMarked()).toBe(false);
+
+    await playground.cluster.step({ transfer: { from: leader, to: leader === 'S1' ? 'S2' : 'S1' } });
+    await expect.poll(isMarked).toBe(true);
+    await expect(summary).toBeInViewport({ ratio: 0.9 });
+    await summary.click();
+    await expect.poll(isMarked).toBe(false);
+  });
+
   test('Figure 2 highlights the rule that fired, and shows the outcome with that rule off', async ({ page }) => {
     test.slow();
     const playground = await Playground.open(page);

@@ -194,7 +194,9 @@ export function Figure2Panel() {
   useEffect(() => () => highlightRuleEvents(null), []);
   useEffect(() => {
     // While the user steps through events, scroll to the deciding rule, unless a rule is selected.
-    if (chosen === null && !playing) list.current?.querySelector('[data-lit]')?.scrollIntoView({ block: 'nearest' });
+    if (chosen !== null || playing) return;
+    const row = list.current?.querySelector('[data-lit]');
+    (row?.closest('details:not([open])') ?? row)?.scrollIntoView({ block: 'nearest' });
   }, [lit, chosen, playing]);
   const shown = useRef(chosen);
   const listHeight = useElementSize(list)?.height;
