@@ -81,7 +81,7 @@ const failureSentences: SentenceBuildersByKind<FailureKind> = {
   noCommit: (of) => say`${nodes(of.core)} are a majority and have elected a leader, but a new command is never committed.`,
   unequal: (of) => say`All faults ended long ago, but ${lagText(of.lag)}.`,
   neverCatchesUp: (of) =>
-    say`${node(of.node)} is connected, but doesn’t catch up while writes continue: after ${countWithNoun(of.writes, 'write')} it has applied ${of.applied} of the ${of.committed} entries that ${node(of.leader)} has committed.`,
+    say`${node(of.node)} is connected, but doesn’t catch up while writes continue: after ${countWithNoun(of.writes, 'write')} it has applied ${of.applied} of the ${countWithNoun(of.committed, 'entry', 'entries')} that ${node(of.leader)} has committed.`,
   unanswered: (of) => say`All faults have ended and all logs are equal, but request ${of.request} still has no reply.`,
   misled: (of) =>
     of.told === 'ok'

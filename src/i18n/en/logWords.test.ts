@@ -82,3 +82,8 @@ describe('the log matrix’s text', () => {
     );
   });
 });
+
+it('counts a snapshot’s only key and session in the singular', () => {
+  const snapshot = { bytes: 40, keys: 1, sessions: 1, config: makeNodeFrame('S1').config };
+  expect(logMatrixWords.snapshotTitle({ id: 'S1', snapshotIndex: 3, snapshotTerm: 1, snapshot })).toContain('1 key, 1 session,');
+});

@@ -242,7 +242,9 @@ function snapshotTitle({
   snapshot,
 }: Pick<NodeFrame, 'id' | 'snapshotIndex' | 'snapshotTerm' | 'snapshot'>): string {
   const size =
-    snapshot === null ? '' : `; ${snapshot.bytes} characters: ${snapshot.keys} keys, ${snapshot.sessions} sessions, the configuration`;
+    snapshot === null
+      ? ''
+      : `; ${snapshot.bytes} characters: ${countWithNoun(snapshot.keys, 'key')}, ${countWithNoun(snapshot.sessions, 'session')}, the configuration`;
   const kept = snapshot?.trailing ? `. The log still has the last ${snapshot.trailing.length} of them` : '';
   return `${id}’s snapshot: every entry up to index ${snapshotIndex}, the last one from term ${snapshotTerm}${size}${kept}`;
 }

@@ -8,7 +8,7 @@ describe('a notice', () => {
     expect(text({ kind: 'opened', name: null, events: 12 })).toMatchInlineSnapshot(
       `"Opened the scenario: 12 events. Play it, or go through it with the arrow keys."`,
     );
-    expect(text({ kind: 'opened', name: 'Split vote', events: 12 })).toMatch(/^Opened “Split vote”: 12 events\./);
+    expect(text({ kind: 'opened', name: 'Split vote', events: 1 })).toMatch(/^Opened “Split vote”: 1 event\./);
     expect(text({ kind: 'mismatch', step: 3, path: 'time', expected: '{"atMost":1}', got: '2' })).toContain('to be at most 1,');
     expect(text({ kind: 'mismatch', step: 3, path: 'leader', expected: 'S1', got: 'S2' })).toMatchInlineSnapshot(
       `"Step 3 expected leader to be S1, but it is S2."`,

@@ -12,7 +12,7 @@ import { plainText } from '../text.ts';
 import { describeExpectedJson } from './expectedValues.ts';
 import { describeRunCommand } from './commandWords.ts';
 import { membershipActionWords } from './membershipActionWords.ts';
-import { capitalize, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
+import { capitalize, countWithNoun, joinWithAnd, nodes, formatTimelinePosition } from './nouns.ts';
 import { formatFailureReason, describeCommandRefusal, describeRequestFailure, describeRequestRefusal } from './refusals.ts';
 import { describeScenarioStepFailure } from './stepFailures.ts';
 import { playbackWords } from './transportWords.ts';
@@ -128,7 +128,7 @@ type ScenarioKind =
 function scenarioNotice(fact: Extract<UserNoticeContent, { kind: ScenarioKind }>): string {
   switch (fact.kind) {
     case 'opened':
-      return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${fact.events} events. Play it, or go through it with the arrow keys.`;
+      return `Opened ${fact.name === null ? 'the scenario' : `“${fact.name}”`}: ${countWithNoun(fact.events, 'event')}. Play it, or go through it with the arrow keys.`;
     case 'recordingStopped':
       return 'Recording stopped. Record again to edit or export its steps.';
     case 'fileNotOpened':

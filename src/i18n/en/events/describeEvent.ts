@@ -53,7 +53,7 @@ const transferSentences = {
     sentenceWithReason(
       say`${who} begins to hand over to ${node(target)}`,
       matchIndex < lastLogIndex
-        ? say`it takes no more commands, and ${node(target)} has confirmed only ${index(matchIndex)} of its ${lastLogIndex} entries`
+        ? say`it takes no more commands, and ${node(target)} has confirmed only ${index(matchIndex)} of its ${countWithNoun(lastLogIndex, 'entry', 'entries')}`
         : say`it takes no more commands, and ${node(target)} has its whole log, up to ${index(lastLogIndex)}`,
       formatNumberComparison(matchIndex, lastLogIndex),
     ),

@@ -172,6 +172,11 @@ const told: Record<Exclude<NoteKind, BasicNoteKind>, readonly NoteTestCase[]> = 
       '15 < 19',
     ],
     [
+      note('transferStarted', 'transfersLeadership', { target: 'S3', matchIndex: 0, lastLogIndex: 1 }),
+      'S2 begins to hand over to S3: it takes no more commands, and S3 has confirmed only 0 of its 1 entry.',
+      '0 < 1',
+    ],
+    [
       note('transferStarted', 'transfersLeadership', { target: 'S3', matchIndex: 19, lastLogIndex: 19 }),
       'S2 begins to hand over to S3: it takes no more commands, and S3 has its whole log, up to 19.',
       '19 = 19',

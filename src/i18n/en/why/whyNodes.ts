@@ -67,8 +67,8 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
   handsOver: ({ node: id, target, told, match, last }) => ({
     question: say`Why does ${node(id)} take no commands?`,
     answer: told
-      ? say`${node(id)} is handing over to ${node(target)}, and has sent it a request to start an election at once. As far as ${node(id)} knows, ${node(target)} has ${match < last ? `${match} of ${last} entries` : 'all of its log'}.`
-      : say`${node(id)} is handing over to ${node(target)}, which has to catch up first: as far as ${node(id)} knows, it has ${match} of ${last} entries.`,
+      ? say`${node(id)} is handing over to ${node(target)}, and has sent it a request to start an election at once. As far as ${node(id)} knows, ${node(target)} has ${match < last ? `${match} of ${countWithNoun(last, 'entry', 'entries')}` : 'all of its log'}.`
+      : say`${node(id)} is handing over to ${node(target)}, which has to catch up first: as far as ${node(id)} knows, it has ${match} of ${countWithNoun(last, 'entry', 'entries')}.`,
     remark: say`${node(id)} still leads until it hears of a later term. If that takes too long, it gives up the handover and takes commands again.`,
     promise: [],
   }),
@@ -136,7 +136,7 @@ export const nodeExplanationSentences: WhyAnswerBuilderTable<NodeWhyQuestions> =
         : error === WRITE_FAILED
           ? describeFailedWrite(disk, isDiskFull)
           : say`It stopped because of an error of its own: ${error.replace(/\.$/, '')}.`,
-    promise: say`${majority || up > voters / 2 ? '' : 'Only '}${up} of ${voters} voters ${pluralize(up, 'is', 'are')} up${
+    promise: say`${majority || up > voters / 2 ? '' : 'Only '}${up} of ${countWithNoun(voters, 'voter')} ${pluralize(up, 'is', 'are')} up${
       majority
         ? outOfSpace
           ? ', but too many of them have a full disk. So nothing new can be committed'
