@@ -135,6 +135,25 @@ describe.each([runs, code])('a table of $kind', (homework) => {
     expect(grade('name,link', `s101,${bob}`, `s102,${bob}`, `s102,${zoe}`).verdicts).toEqual(['to review', 'not counted', 'passed']);
   });
 
+  it('asks for a review of a link that names a classmate who didn’t send it', () => {
+    expect(grade('name,link', `Fay Lee,${bob}`, 'Bob,')).toMatchObject({
+      passed: 0,
+      verdicts: ['to review', 'missing'],
+      notes: ['the name in the link is “Bob”, as in row 3', 'no link'],
+    });
+    expect(grade('name,link', `Zoë,${bob}`, `Zoë,${zoe}`, 'Bob,').verdicts).toEqual(['not counted', 'passed', 'missing']);
+  });
+
+  it('says that a repeated link may be a copy, if it found no column of names', () => {
+    expect(grade('a,b,link', `Bob,Ray,${bob}`, `Fay,Lee,${bob}`).notes[1]).toMatch(/may be another student.*“Name”/);
+    expect(grade(bob, bob).notes[1]).toBe('not counted: same link as row 1');
+  });
+
+  it('names the cause of a garbled name', () => {
+    const notes = grade('name,link', 'Èâàí Ïåòðîâ,', 'ÍõÎ°,', 'Þórður Ævarsson,', `Bob,${bob}`).notes;
+    expect(notes.map((each) => each.includes('UTF-8'))).toEqual([true, true, false, false]);
+  });
+
   it('mentions the name in a link only if it stands out', () => {
     const mention = 'the name in the link is “Bob”';
     expect(grade('name,link', `Bob Ray,${bob}`, `zoemuller@uni.edu,${zoe}`).notes).toEqual(['', '']);

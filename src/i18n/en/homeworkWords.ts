@@ -115,15 +115,24 @@ const rowVerdict = (row: GradedSubmissionRow): string =>
   isCountedSubmission(row) ? verdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 
 /** Explains that a homework submission duplicates another one. Null if it doesn't. */
-export function describeDuplicateHomework({ row, duplicateOf, sharedWith, borrowed }: HomeworkResultRow): string | null {
+export function describeDuplicateHomework({ row, duplicateOf, sharedWith, borrowed, lacksNameColumn }: HomeworkResultRow): string | null {
   if (duplicateOf === undefined) return sharedWith === undefined ? null : `same link as row ${sharedWith}`;
   if (borrowed === 'only') return `same link as row ${duplicateOf.row}`;
   if (duplicateOf.row === row) return `${DUPLICATE_HOMEWORK_LABEL}: another link in this row counts`;
-  return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}`;
+  const doubt = lacksNameColumn ? '; this may be another student: give the column of names the header “Name”' : '';
+  return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}${doubt}`;
 }
 
-export function describeHomeworkLinkName({ linkNames, hasUnexpectedName }: HomeworkResultRow): string | null {
-  return hasUnexpectedName && linkNames !== null ? `the name in the link is “${shortName(linkNames)}”` : null;
+/** Names in Windows' encodings for other scripts become runs of such characters, because the file is read as Windows-1252. */
+const GARBLED_TEXT = /[\u00A1-\u00FF]{4}/;
+
+/** Lists what the teacher should check about the names in a row of the table and in its link. */
+export function describeHomeworkNames({ name, linkNames, hasUnexpectedName, classmateRow }: HomeworkResultRow): string[] {
+  const classmate = classmateRow === undefined ? '' : `, as in row ${classmateRow}`;
+  return [
+    ...(GARBLED_TEXT.test(name ?? '') ? ['the name looks garbled: save the file as UTF-8'] : []),
+    ...(hasUnexpectedName && linkNames !== null ? [`the name in the link is “${shortName(linkNames)}”${classmate}`] : []),
+  ];
 }
 
 export function describeMissingHomework(isTaskLink = false): string {
@@ -142,7 +151,7 @@ function note(graded: GradedSubmissionRow): string {
     describeDuplicateHomework(graded),
     describeHomeworkTaskRow(graded.taskRow),
     plainText(buildSentenceForKind(verdictNotes, verdict)),
-    describeHomeworkLinkName(graded),
+    ...describeHomeworkNames(graded),
     copyNote(graded),
   ]
     .filter(Boolean)

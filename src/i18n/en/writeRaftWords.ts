@@ -22,7 +22,7 @@ import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeShareLinkError } from './shareWords.ts';
 import {
   describeDuplicateHomework,
-  describeHomeworkLinkName,
+  describeHomeworkNames,
   describeHomeworkTaskRow,
   describeMissingHomework,
   BORROWED_HOMEWORK_LABEL,
@@ -137,7 +137,7 @@ function rowNote(row: CodeAnswerRow): string {
     describeHomeworkTaskRow(row.taskRow),
     verdictNote(verdict),
     ...untestedNotes(verdict),
-    describeHomeworkLinkName(row),
+    ...describeHomeworkNames(row),
     alike,
   ]
     .filter(Boolean)

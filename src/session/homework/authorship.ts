@@ -58,6 +58,22 @@ export function findBorrowedLinks<Row extends NamedSubmission>(rows: readonly Ro
   return new Set(rows.filter((row) => authors.get(row.link)?.has(studentKeyOf(row)) === false));
 }
 
+/** Maps each row whose link has the name of another student in the table, and not the sender's, to that student's row. */
+export function findNamedClassmates<Row extends NamedSubmission>(rows: readonly Row[]): Map<Row, Row> {
+  const keyOf = (name: string | null): string =>
+    wordsOf(name ?? '')
+      .toSorted()
+      .join(' ');
+  const byName = new Map(rows.toReversed().map((row) => [keyOf(row.name), row]));
+  byName.delete('');
+  return new Map(
+    rows.flatMap((row) => {
+      const classmate = nameFit(row) === 0 ? byName.get(keyOf(row.linkNames)) : undefined;
+      return classmate === undefined ? [] : [[row, classmate]];
+    }),
+  );
+}
+
 /**
  * Returns the rows whose link has a name that the teacher should check. If most names don't fit, the table probably has student
  * numbers, and a name stands out only if another student uses it too.

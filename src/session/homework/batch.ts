@@ -108,15 +108,15 @@ const MIN_ACTIONS_FOR_COPY = 3;
 type ParsedRow = Omit<GradedSubmissionRow, 'verdict' | 'answer' | keyof Similarity> &
   ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: UngradableAnswer });
 
-function parseSubmission({ row, name, link, empty, isTaskLink }: Submission): ParsedRow {
-  const unread = { row, name, link, linkNames: null, answer: null };
+function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn }: Submission): ParsedRow {
+  const unread = { row, name, link, linkNames: null, answer: null, ...(lacksNameColumn && { lacksNameColumn }) };
   if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
   if (detectShareLinkKind(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
     const answer = readAnswerLink(link);
     const isOther = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name);
-    return { row, name: name ?? answer.name, link, linkNames: isOther ? answer.name : null, answer };
+    return { ...unread, name: name ?? answer.name, linkNames: isOther ? answer.name : null, answer };
   } catch (error) {
     if (error instanceof LinkError) return { ...unread, verdict: { kind: 'unreadable', trouble: error.reason } };
     throw error;

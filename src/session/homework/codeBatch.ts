@@ -109,8 +109,8 @@ export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<Co
   };
 }
 
-function parseSubmission({ row, name, link, empty, isTaskLink }: Submission): CodeAnswerRow {
-  const unread = { row, name, link, answer: null, linkNames: null, same: null };
+function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn }: Submission): CodeAnswerRow {
+  const unread = { row, name, link, answer: null, linkNames: null, same: null, ...(lacksNameColumn && { lacksNameColumn }) };
   if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
   if (detectShareLinkKind(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };

@@ -2,7 +2,7 @@
  * Finds the rows in a class's homework results that must not be counted, because the same student or the same answer is counted
  * in another row.
  */
-import { findLinkAuthors, findUnexpectedNames, type NamedSubmission, studentKeyOf } from './authorship.ts';
+import { findLinkAuthors, findNamedClassmates, findUnexpectedNames, type NamedSubmission, studentKeyOf } from './authorship.ts';
 import { normalizeStudentName } from './taskStart.ts';
 
 /**
@@ -14,7 +14,10 @@ export interface HomeworkResultRow extends NamedSubmission, SubmissionMarks {
   readonly verdict: { readonly kind: string };
 }
 
-/** What `markDuplicateSubmissions` adds to a row. It depends on the grades, so rows with code get it when they are displayed. */
+/**
+ * What a row says about who handed it in. `markDuplicateSubmissions` adds all but `lacksNameColumn`. That depends on the grades, so rows
+ * with code get it when they are displayed.
+ */
 export interface SubmissionMarks {
   /** The row whose answer is counted in place of this one's. */
   readonly duplicateOf?: DuplicateSubmissionRef;
@@ -22,6 +25,10 @@ export interface SubmissionMarks {
   readonly borrowed?: 'only' | 'extra';
   /** Another student's row with the same link, if the names don't tell whose link it is. */
   readonly sharedWith?: number;
+  /** The row of the student whom the link names, if that student didn't send it. */
+  readonly classmateRow?: number;
+  /** Set if the name is the link's, because no column of names was recognised in the table. */
+  readonly lacksNameColumn?: boolean;
   /** Set if the teacher should check the name in the link. */
   readonly hasUnexpectedName?: true;
 }
@@ -43,6 +50,7 @@ export interface DuplicateSubmissionRef {
 export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
   const authors = findLinkAuthors(rows);
   const unexpected = findUnexpectedNames(rows);
+  const classmates = findNamedClassmates(rows);
   // The student's first row with this link. Undefined if the link is another student's.
   const ownRow = (row: Row): Row | undefined => (row.link === null ? row : authors.get(row.link)?.get(studentKeyOf(row)));
   const otherAuthor = (row: Row): Row | undefined => {
@@ -52,11 +60,12 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
   const byStudent = bestOfEach(
     rows.filter((row) => ownRow(row) === row),
     (row) => (row.name === null ? null : studentKeyOf(row)),
-    (row) => 2 * rowPriority(row) + (otherAuthor(row) === undefined ? 1 : 0),
+    (row) => 2 * rowPriority(row) + (otherAuthor(row) === undefined && !classmates.has(row) ? 1 : 0),
   );
   const inTotals = new Set([...byStudent.keys()].map(studentKeyOf));
   return rows.map((row) => {
     const [own, other] = [ownRow(row), otherAuthor(row)];
+    const classmate = other === undefined ? classmates.get(row) : undefined;
     const isOnlyAnswer = row.name !== null && !inTotals.has(studentKeyOf(row));
     inTotals.add(studentKeyOf(row));
     const counted = (own === undefined ? other : byStudent.get(own)) ?? row;
@@ -66,7 +75,8 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
       ...(counted !== row && { duplicateOf: { row: counted.row, same } }),
       ...(own === undefined && { borrowed: isOnlyAnswer ? 'only' : 'extra' }),
       ...(own !== undefined && other !== undefined && { sharedWith: other.row }),
-      ...((unexpected.has(row) || other !== undefined) && { hasUnexpectedName: true }),
+      ...(classmate !== undefined && { classmateRow: classmate.row }),
+      ...((unexpected.has(row) || (other ?? classmate) !== undefined) && { hasUnexpectedName: true }),
     };
   });
 }
@@ -78,10 +88,11 @@ export type AuthorshipOutcome = 'borrowed' | 'toReview';
 export function submissionOutcome<Row extends HomeworkResultRow>({
   verdict,
   sharedWith,
+  classmateRow,
   borrowed,
 }: Row): Row['verdict']['kind'] | AuthorshipOutcome {
   if (borrowed !== undefined) return 'borrowed';
-  return verdict.kind === 'passed' && sharedWith !== undefined ? 'toReview' : verdict.kind;
+  return verdict.kind === 'passed' && (sharedWith ?? classmateRow) !== undefined ? 'toReview' : verdict.kind;
 }
 
 /** Returns whether a row from `markDuplicateSubmissions` is counted in the totals. */

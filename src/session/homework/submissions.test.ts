@@ -27,3 +27,31 @@ it.each([
 it('prefers a name to an address', () => {
   expect(findSubmissions('Email,Name,Link\nmo@uni.edu,Mo,#v1.c.link').submissions).toMatchObject([{ name: 'Mo' }]);
 });
+
+/** Returns the names in a class list whose rows have these cells before the link. */
+function namesUnder(header: string, ...rows: readonly string[]): (string | null)[] {
+  const text = [`${header};URL`, ...rows.map((row, i) => `${row};#v1.c.link${i}`)].join('\n');
+  return findSubmissions(text).submissions.map(({ name }) => name);
+}
+
+it.each(['Vorname;Nachname', 'Vorname;Name', 'Name;Surname', 'Prénom;Nom', 'Nombre;Apellidos', 'Nome;Cognome', 'Имя;Фамилия'])(
+  'joins the first and the last name under “%s”',
+  (header) => {
+    expect(namesUnder(header, 'Jo;Ray', 'Tom;Ray', 'Jo;Lee')).toEqual(['Jo Ray', 'Tom Ray', 'Jo Lee']);
+  },
+);
+
+it.each(['姓名', '氏名', 'ФИО', 'Nom complet', 'Nom', 'Naam', 'Matrikelnummer'])('takes the names from the column “%s”', (header) => {
+  expect(namesUnder(`Datum;${header}`, '4.1.;mo', '4.1.;jo')).toEqual(['mo', 'jo']);
+});
+
+it('doesn’t repeat a part of the name that has a column of its own', () => {
+  expect(namesUnder('Name;Last name', 'Jo Ray;Ray')).toEqual(['Jo Ray']);
+  expect(namesUnder('First name;Name', 'Jo;Ray, Jo')).toEqual(['Ray, Jo']);
+  expect(namesUnder('Last name;Name;First name', 'Ray;Joanna Ray;Jo')).toEqual(['Joanna Ray']);
+});
+
+it('tells students of the same name apart by their numbers', () => {
+  const rows = ['Jo Ray;101', 'Jo Ray;102', 'Tom Lee;103', 'Tom Lee;103', 'Tom Lee;'];
+  expect(namesUnder('Name;Student ID', ...rows)).toEqual(['Jo Ray (101)', 'Jo Ray (102)', 'Tom Lee', 'Tom Lee', 'Tom Lee']);
+});

@@ -1,5 +1,6 @@
 /** Extracts the students' names and answer links from pasted text or a CSV export, and writes tables of results as CSV. */
 import { dsvFormat } from 'd3';
+import { isNameHeader, readStudentNames } from './nameColumns.ts';
 
 /** One student's homework submission in the text or table that the teacher pasted. The submission may be empty or unreadable. */
 export interface Submission {
@@ -13,6 +14,8 @@ export interface Submission {
   readonly empty: boolean;
   /** Set if the student sent a task's link in place of an answer. */
   readonly isTaskLink?: true;
+  /** Set if the row is part of a table in which no column of names was recognised. */
+  readonly lacksNameColumn?: boolean;
 }
 
 export interface FoundSubmissions {
@@ -22,11 +25,6 @@ export interface FoundSubmissions {
 }
 
 const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
-const WHOLE_NAME = /^(full |student |display |your )?name( of student)?$|^student$|^who$/i;
-const FIRST_NAME = /^(first|given) ?name$/i;
-const LAST_NAME = /^(last|sur|family) ?name$/i;
-const ACCOUNT = /^(e-?mail( address)?|user ?name|login|(student|user) ?(id|number|no\.?))$/i;
-const EMAIL_ADDRESS = /^[^\s@]+@[^\s@]+$/;
 /** Marks a row or a column as the place of the teacher's task link. */
 const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lecturer|instructor)(?![\p{L}@])/iu;
 /** The number of characters that are examined to guess a table's separator. */
@@ -51,14 +49,14 @@ export function findSubmissions(text: string): FoundSubmissions {
 /** Returns a submission for each answer link in a table, and one for each student without any. `column` has the answers. */
 function submissionsFromTable(rows: readonly (readonly string[])[], column: number): FoundSubmissions {
   const head = findHeaderRow(rows, column);
-  const nameIn = nameReader(findNameColumns(rows, head, column));
+  const names = namesInTable(rows, head, column);
   const students = new Set(
-    rows.filter((row, i) => i > head && !/^(?:```\w*)?$/.test(row.join('').trim()) && !isTeachersRow(row, nameIn(row))),
+    rows.filter((row, i) => i > head && !/^(?:```\w*)?$/.test(row.join('').trim()) && !isTeachersRow(row, names?.[i] ?? null)),
   );
   const submissions = rows.flatMap((row, i): Submission[] => {
     if (!students.has(row)) return [];
     const cell = row[column] ?? '';
-    const student = { row: i + 1, name: nameIn(row), empty: cell.trim() === '' };
+    const student = { row: i + 1, name: names?.[i] ?? null, empty: cell.trim() === '', ...(names === null && { lacksNameColumn: true }) };
     const links = [...new Set(linksIn([cell, ...row].join('\n'), 'a'))];
     if (links.length > 0) return links.map((link) => ({ ...student, link }));
     return [{ ...student, link: null, ...(hasTaskLink(cell) && { isTaskLink: true }) }];
@@ -136,8 +134,7 @@ function findHeaderRow(rows: readonly (readonly string[])[], links: number): num
   const isTaskOnly = (cell = ''): boolean => hasTaskLink(cell) && !/\s/.test(cell.trim());
   const isFilled = (row: readonly string[]): boolean =>
     !isTaskOnly(row[links]) && (row[links] ?? '').trim() !== '' && row.filter((cell) => cell.trim() !== '').length > 1;
-  const hasNames = (row: readonly string[]): boolean =>
-    row.some((cell) => [WHOLE_NAME, FIRST_NAME, LAST_NAME, ACCOUNT].some((head) => head.test(cell.trim())));
+  const hasNames = (row: readonly string[]): boolean => row.some(isNameHeader);
   return (
     [above.findIndex(hasNames), above.findIndex(isFilled)].find((at) => at >= 0) ??
     (above.length === 0 || isTaskOnly(above[0]?.[links]) ? -1 : 0)
@@ -154,34 +151,13 @@ function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
   return max === 0 ? null : counts.lastIndexOf(max);
 }
 
-/** Returns the columns that identify a student: by their headers if possible, and otherwise by their contents. */
-function findNameColumns(rows: readonly (readonly string[])[], head: number, links: number): number[] {
+/** Returns the student's name in each row, or null if the table has no column of names. */
+function namesInTable(rows: readonly (readonly string[])[], head: number, links: number): (string | null)[] | null {
   const others = Array.from({ length: widthOf(rows) }, (_, column) => column).filter((column) => column !== links);
-  const headed = (pattern: RegExp): number[] => others.filter((column) => pattern.test(rows[head]?.[column]?.trim() ?? '')).slice(0, 1);
-  const answers = rows.filter((row) => linksIn(row[links] ?? '', 'a').length > 0);
-  const hasStudentAddresses = (column: number): boolean => {
-    const cells = answers.map((row) => row[column]?.trim() ?? '');
-    // A column with a few addresses that repeat is more likely that of the teachers.
-    return cells.every((cell) => EMAIL_ADDRESS.test(cell)) && new Set(cells).size > cells.length / 2;
-  };
-  const choices = [
-    headed(WHOLE_NAME),
-    [...headed(FIRST_NAME), ...headed(LAST_NAME)],
-    others.length === 1 ? others : headed(ACCOUNT),
-    others.filter(hasStudentAddresses).slice(0, 1),
-  ];
-  return choices.find((columns) => columns.length > 0) ?? [];
-}
-
-/** Returns a function that reads the student's name from the columns `from` of a row. */
-function nameReader(from: readonly number[]): (row: readonly string[]) => string | null {
   // A row may consist of its link alone, which must not be taken for a name.
-  return (row) =>
-    from
-      .map((column) => row[column] ?? '')
-      .filter((cell) => linksIn(cell, 'a').length === 0 && !hasTaskLink(cell))
-      .join(' ')
-      .trim() || null;
+  const withoutLinks = rows.map((row) => row.map((cell) => (linksIn(cell, 'a').length > 0 || hasTaskLink(cell) ? '' : cell)));
+  const answers = rows.filter((row) => linksIn(row[links] ?? '', 'a').length > 0);
+  return readStudentNames(rows[head] ?? [], withoutLinks, others, answers);
 }
 
 /**
