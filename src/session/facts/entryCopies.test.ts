@@ -39,6 +39,12 @@ describe('copies of an entry', () => {
     expect(votersHoldingEntry(broken, 1, 'disks')).toEqual([false, true, true]);
   });
 
+  it('are of the most common entry while no node leads, as in Figure 8 of the paper', () => {
+    const holding = (...terms: number[]) => makeFrame(terms.map((term, i) => makeNodeFrame(`S${i + 1}`, { entries: makeEntries([term]) })));
+    expect(votersHoldingEntry(holding(2, 2, 3), 1, 'disks')).toEqual([true, true, false]);
+    expect(votersHoldingEntry(holding(2, 3), 1, 'disks')).toEqual([false, true]);
+  });
+
   it('include snapshots that cover the entry', () => {
     const snapshot = makeNodeFrame('S2', { snapshotIndex: 5, snapshotTerm: 2, commitIndex: 5 });
     expect(votersHoldingEntry(makeFrame([leaderS1({}), snapshot]), 3, 'disks')).toEqual([false, true]);

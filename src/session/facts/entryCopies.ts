@@ -16,7 +16,7 @@ export type ReplicaCountingMode = 'leader' | 'disks';
 
 /**
  * Returns, for each voter in cluster order, whether it counts as holding the entry at `index`. If logs disagree there, the entry
- * meant is the committed one, else the leader's, else the one with the highest term. If `view` is `leader`, the leader's
+ * meant is the committed one, else the leader's, else the most common one. If `view` is `leader`, the leader's
  * matchIndex values decide instead of the disks, and without a leader every element is false.
  */
 export function votersHoldingEntry(frame: Frame, index: LogIndex, view: ReplicaCountingMode): boolean[] {
@@ -94,8 +94,8 @@ function knownMatch(leader: NodeFrame, id: NodeId): LogIndex {
 }
 
 /**
- * Returns the term of the entry at `index` whose copies are counted: the committed entry, else the leader's, else the one with
- * the highest term. Null if no node has an entry there.
+ * Returns the term of the entry at `index` whose copies are counted: the committed entry, else the leader's, else the most common
+ * one, with ties going to the highest term. Null if no node has an entry there.
  */
 function referenceTermAt(frame: Frame, index: LogIndex): Term | null {
   const committed = committedTermAt(frame, index);
@@ -103,12 +103,9 @@ function referenceTermAt(frame: Frame, index: LogIndex): Term | null {
   const leader = currentLeader(frame);
   const led = leader === null ? null : termAt(leader, index);
   if (led !== null) return led;
-  let highest: Term | null = null;
-  for (const node of frame.nodes) {
-    const term = termAt(node, index);
-    if (term !== null && (highest === null || term > highest)) highest = term;
-  }
-  return highest;
+  const terms = frame.nodes.flatMap((node) => termAt(node, index) ?? []);
+  const copies = (term: Term): number => terms.filter((each) => each === term).length;
+  return terms.toSorted((a, b) => copies(b) - copies(a) || b - a)[0] ?? null;
 }
 
 /** Returns whether the node has this entry on disk. Entries covered by its snapshot count as held. */
