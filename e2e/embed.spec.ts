@@ -226,6 +226,30 @@ test('a frame without an origin names the permission that the host page must add
   await expect(page.frameLocator('iframe').getByText('allow-same-origin')).toBeVisible();
 });
 
+test.describe('on a phone', { tag: '@full' }, () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  test('a button switches Figure 8 to all five logs, and is gone where both panels fit', async ({ page }) => {
+    await page.goto(course);
+    const frame = await frameOf(page, 'Figure 8 of the Raft paper at (c)');
+    const [logs, button] = [
+      frame.getByRole('region', { name: 'Logs', exact: true }),
+      frame.getByRole('button', { name: 'Logs', exact: true }),
+    ];
+    const nodes = frame.getByRole('img', { name: /5 nodes|five nodes/i });
+    await expect(logs).toBeHidden();
+    await button.tap();
+    await expect(nodes).toBeHidden();
+    await expect(logs.getByText('S5', { exact: true })).toBeVisible();
+    expect(await logs.locator('> div').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
+
+    await page.setViewportSize({ width: 1000, height: 844 });
+    await expect(button).toBeHidden();
+    await expect(nodes).toBeVisible();
+    await expect(logs).toBeVisible();
+  });
+});
+
 test.describe('on a touch screen', { tag: '@full' }, () => {
   test.use({ hasTouch: true });
 

@@ -59,7 +59,7 @@ it('shares a link and embed code that hold the chosen parts of the run', async (
   const embed = within(dialog).getByRole('region', { name: 'Embed' });
   const code = within(embed).getByRole<HTMLTextAreaElement>('textbox');
   const iframe = (query: string, height: number): string =>
-    `<iframe src="${location.origin}/?${query}${location.hash}"\n  width="720" height="${height}" loading="lazy" title="Raft Playground"></iframe>`;
+    `<iframe src="${location.origin}/?${query}${location.hash}"\n  width="720" height="${height}" style="max-width: 100%" loading="lazy" title="Raft Playground"></iframe>`;
   expect(code.value).toBe(iframe('embed=1', 420));
   await clickIn(embed, 'Stage', 'checkbox');
   expect(within(embed).getByRole('checkbox', { checked: true })).toMatchObject({ disabled: true });

@@ -1,7 +1,8 @@
 // Renders the embedded page (`?embed=1`), which shows one run in an iframe with the requested panels and a row of controls.
 
-import { lazy, type SyntheticEvent, use, useMemo, useRef } from 'react';
+import { lazy, type ReactNode, type SyntheticEvent, use, useMemo, useRef, useState } from 'react';
 import type { PageController } from '../../../session/contract/page.ts';
+import { Button } from '../../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../../components/RetryingSuspense.tsx';
 import { StageHeadline } from '../../features/stage/StageHeadline.tsx';
@@ -56,8 +57,11 @@ function fullPageUrl(page: PageController): string {
     : whole + shareUrlHashOf(page, { branches: true, moment: true, view: currentShortUrlHash(page) === null });
 }
 
-/** Renders the row of playback controls and chapter buttons. `strip` adds a one-line timeline, for embeds without the timeline panel. */
-function Controls({ strip }: { strip: boolean }) {
+/**
+ * Renders the row of playback controls and chapter buttons. `strip` adds a one-line timeline, for embeds without the timeline panel.
+ * `children` come before the link to the full page.
+ */
+function Controls({ strip, children }: { strip: boolean; children: ReactNode }) {
   const { app } = useWords();
   return (
     <footer className={styles.controls} role="group" aria-label={app.regions.time}>
@@ -67,8 +71,11 @@ function Controls({ strip }: { strip: boolean }) {
         <StepForwardButton hideShortcuts />
       </div>
       <Chapters />
-      <div className={styles.strip}>{strip && <MiniTimeline bare />}</div>
-      <OpenLink />
+      <div className={styles.rest}>
+        <div className={styles.strip}>{strip && <MiniTimeline bare />}</div>
+        {children}
+        <OpenLink />
+      </div>
     </footer>
   );
 }
@@ -102,7 +109,7 @@ function Chapters() {
 const CELL = { few: 44, many: 38 } as const;
 const FEW = 4;
 /** Minimum and maximum height of a log row, in px. */
-const PITCH = { min: 42, max: 51 } as const;
+const PITCH = { min: 38, max: 51 } as const;
 
 /** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
@@ -160,7 +167,9 @@ export function Embed({ opening, panels }: EmbedProps) {
 function EmbedContent({ opening, panels }: EmbedProps) {
   const { error: openError, isFromComparison } = use(opening);
   const page = usePage();
-  const { failure } = useWords();
+  const { app, failure } = useWords();
+  // A narrow frame has room for either the nodes or the logs.
+  const [prefersLogs, setPrefersLogs] = useState(false);
   const engine = usePageState((state) => state.trouble);
   if (openError !== null) return <OpenError why={openError} />;
   if (engine?.is === 'died') {
@@ -183,8 +192,14 @@ function EmbedContent({ opening, panels }: EmbedProps) {
         </LazyBoundary>
         <StageHeadline />
       </header>
-      <Panels panels={panels} />
-      <Controls strip={!panels.includes('timeline')} />
+      <Panels panels={panels} prefersLogs={prefersLogs} />
+      <Controls strip={!panels.includes('timeline')}>
+        {panels.includes('stage') && panels.includes('logs') && (
+          <Button className={styles.logsSwitch} aria-pressed={prefersLogs} onClick={() => setPrefersLogs(!prefersLogs)}>
+            {app.panels.logs.label}
+          </Button>
+        )}
+      </Controls>
       <LazyBoundary>
         <Notices />
       </LazyBoundary>
@@ -204,7 +219,7 @@ function RunConditions({ isFromComparison }: Pick<EmbedOpenResult, 'isFromCompar
   return text.length > 0 && <p className={`${styles.conditions} clip`}>{text.join(' · ')}</p>;
 }
 
-function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
+function Panels({ panels, prefersLogs }: Pick<EmbedProps, 'panels'> & { readonly prefersLogs: boolean }) {
   const { app, stage } = useWords();
   const nodes = useClusterState(({ frame }) => frame.nodes.length);
   const views = {
@@ -218,9 +233,9 @@ function Panels({ panels }: Pick<EmbedProps, 'panels'>) {
     ),
     logs: <Logs />,
     timeline: <Timeline />,
-  } satisfies Record<EmbedPanel, React.ReactNode>;
+  } satisfies Record<EmbedPanel, ReactNode>;
   return (
-    <main className={styles.panels} data-shows={panels.join(' ')}>
+    <main className={styles.panels} data-shows={panels.join(' ')} data-prefers-logs={prefersLogs || undefined}>
       {panels.map((panel) => (
         <section key={panel} className={styles[panel]} aria-label={app.panels[panel].label}>
           <ErrorBoundary part={app.panels[panel].part}>

@@ -20,6 +20,6 @@ it('the embed snippet links to the run and escapes its title', () => {
   const lines = buildEmbedSnippet('https://example.org/raft/?x#scenario=figure-7&at=c', ['stage'], 'A "run" <script>');
   expect(lines).toBe(
     '<iframe src="https://example.org/raft/?embed=1&amp;show=stage#scenario=figure-7&amp;at=c"\n' +
-      '  width="720" height="420" loading="lazy" title="A &quot;run&quot; &lt;script>"></iframe>',
+      '  width="720" height="420" style="max-width: 100%" loading="lazy" title="A &quot;run&quot; &lt;script>"></iframe>',
   );
 });

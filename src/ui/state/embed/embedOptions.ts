@@ -52,7 +52,7 @@ export function buildEmbedSnippet(link: string, panels: readonly EmbedPanel[], t
   const { origin, pathname, hash } = new URL(link);
   const show = panels.join() === defaultEmbedOptions.panels.join() ? '' : `&show=${panels.join()}`;
   const height = panels.includes('timeline') && panels.length > 1 ? HEIGHT.alone + HEIGHT.timeline : HEIGHT.alone;
-  return `<iframe src="${escapeAttribute(`${origin}${pathname}?embed=1${show}${hash}`)}"\n  width="720" height="${height}" loading="lazy" title="${escapeAttribute(title)}"></iframe>`;
+  return `<iframe src="${escapeAttribute(`${origin}${pathname}?embed=1${show}${hash}`)}"\n  width="720" height="${height}" style="max-width: 100%" loading="lazy" title="${escapeAttribute(title)}"></iframe>`;
 }
 
 /** Escapes untrusted text, such as a run's name, for a double-quoted HTML attribute. */
