@@ -1,4 +1,4 @@
-/** Checks that the fixture warns of arguments that it ignores, and of no others. */
+/** Checks what the fixture says about mistaken arguments, and that it is silent about correct ones. */
 import type { Page } from '@playwright/test';
 import { expect, it, vi } from 'vitest';
 import { RaftCluster } from './raftCluster.ts';
@@ -18,6 +18,9 @@ it.each<[method: string, args: unknown[], warnings: string[]]>([
   ['heal', ['S1'], ["ignores 'S1'. It takes no arguments, and heals every link."]],
   ['step', [{ run: 1 }, { within: 1 }], ['ignores { within: 1 }. It takes one step.']],
   ['cutOff', [], ['was given no node, so it cuts nothing.']],
+  ['cutOff', ['S1'], []],
+  ['partition', [['S1']], ['was given one group, so every other node is alone. To keep the others connected, use cutOff().']],
+  ['partition', [['S1'], ['S2']], []],
 ])('%s with %j warns: %j', async (method, args, warnings) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   const untyped = new RaftCluster(page, '') as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>;
@@ -25,4 +28,18 @@ it.each<[method: string, args: unknown[], warnings: string[]]>([
   const printed = warn.mock.calls.flat();
   warn.mockRestore();
   expect(printed).toEqual(warnings.map((text) => `Warning: cluster.${method}() ${text}`));
+});
+
+it.each<[method: string, args: unknown[]]>([
+  ['crash', [Promise.resolve('S1')]],
+  ['cutOff', [Promise.resolve('S1')]],
+  ['write', ['x', '1', { to: Promise.resolve('S1') }]],
+])('%s names a missing await', async (method, args) => {
+  const evaluate = (_: unknown, call: { method: string }) =>
+    Promise.resolve(call.method === 'now' ? { value: { nodes: {} } } : { error: 'found nothing' });
+  const untyped = new RaftCluster({ url: () => 'open', evaluate } as unknown as Page, '') as unknown as Record<
+    string,
+    (...args: unknown[]) => Promise<unknown>
+  >;
+  await expect(untyped[method]?.(...args)).rejects.toThrow('found nothing\nAn argument is a promise. Is an await missing');
 });

@@ -204,6 +204,8 @@ export class RaftCluster {
 
   /** Partitions the network, so that nodes can reach only others in the same group. */
   partition(...groups: readonly (readonly string[])[]): Promise<ClusterNow> {
+    if (groups.length === 1)
+      warnOfCall('partition', 'was given one group, so every other node is alone. To keep the others connected, use cutOff().');
     return this.step({ partition: groups.filter((group) => group.length > 0) });
   }
 
@@ -278,8 +280,9 @@ export class RaftCluster {
     const outcome = await this.page.evaluate(callDriver, { method, args: sent });
     for (const warning of outcome.warnings ?? []) console.warn(`Warning: cluster.${method}(): ${warning}`);
     if ('value' in outcome) return outcome.value as Awaited<ReturnType<PlaygroundDriver[Method]>>;
-    const error = new Error(outcome.error);
-    error.stack = [`Error: ${outcome.error}`, ...callerFrames(stack)].join('\n');
+    const hint = containsPromise(args) ? '\nAn argument is a promise. Is an await missing, as in crash(await cluster.leader())?' : '';
+    const error = new Error(outcome.error + hint);
+    error.stack = [`Error: ${error.message}`, ...callerFrames(stack)].join('\n');
     throw error;
   }
 
@@ -310,6 +313,12 @@ async function callDriver({ method, args }: { method: DriverMethod; args: unknow
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error), warnings: await takeWarnings().catch(() => []) };
   }
+}
+
+/** Looks as deep as a node's name can be in a step. A promise would reach the page as an empty object. */
+function containsPromise(value: unknown, depth = 4): boolean {
+  if (value instanceof Promise) return true;
+  return depth > 0 && typeof value === 'object' && value !== null && Object.values(value).some((each) => containsPromise(each, depth - 1));
 }
 
 /** Returns a stack's frames without those of this file, which is minified in the package, so that the test's own line comes first. */
