@@ -433,6 +433,14 @@ const observed: Partial<Record<LeaderLossCause, string>> = { network: ' didn’t
 export function describeLeaderChangeCause(change: LeaderChange): string {
   const who = formatMemberNames(change.who, 'the leader');
   if (change.isTie === true) {
+    if (
+      change.cause === 'stalled' &&
+      change.went.some((each) => each.kind === 'restarted' && each.who.some((name) => change.who.includes(name)))
+    ) {
+      // Of the ways in which a process ends, only the loss of its machine leaves connections hanging.
+      const others = change.rivals?.includes('ended') === true ? ', a network failure or a loss of power' : ' or a network failure';
+      return `${who} stopped answering and restarted later, which fits a frozen machine${others}`;
+    }
     return `${who}${leaderChangeHasStatement(change, 'logStops') ? '’s log stops' : (observed[change.cause] ?? ' was held up')}, which fits ${formatLeaderLossCauses([change.cause, ...(change.rivals ?? [])])}`;
   }
   const clause = clauses[change.cause](who, change);

@@ -54,7 +54,7 @@ it.each([
   ['voterNeverStarted', 'n1’s process ended, so n2 lost its majority. 371e… hadn’t answered since it was added as a voter.'],
   ['allKilled', 'n1 was down and n3 was probably down, so too few nodes were left'],
   ['forcedThenKilled', 'In the old cluster: n1’s process ended. n2 was already in another cluster'],
-  ['forcedRestarted', 'In n1’s new cluster: n1’s process ended.'],
+  ['forcedRestarted', 'In n1’s new cluster: n1 lost the lead. No node led for 0.74 to 9.4 s. Probably n1’s process ended.'],
 ])('tells what the other members did in %s', (name, sentence) => {
   expect(words.headline(recorded(name))).toContain(sentence);
 });

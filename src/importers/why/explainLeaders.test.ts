@@ -168,7 +168,12 @@ describe('the cause of a leader loss', () => {
     ],
     ['a log that just ends', 'ended?', [LEADS, ORDINARY], WINS],
     ['a filtered log that just ends', 'unknown?', [LEADS], WINS],
-    ['a start without a stop', 'ended', [LEADS, '130 etcdmain: etcd Version: 3.3.10', '130.1 raft: A became follower at term 5'], WINS],
+    [
+      'a start long after the loss',
+      'ended?',
+      [LEADS, '130 etcdmain: etcd Version: 3.3.10', '130.1 raft: A became follower at term 5'],
+      WINS,
+    ],
     ['a full disk', 'ended', [LEADS, '99 etcdserver: raft save state and entries error: no space left on device'], WINS],
     [
       'a leader that was killed after it hung',

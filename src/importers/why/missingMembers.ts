@@ -4,8 +4,15 @@
  */
 import type { LogTimeMs } from '../timestamps.ts';
 import { silenceLimitMs } from './absences.ts';
-import { buildLeaderLossStatement, type EvidenceIndex, MAX_EVIDENCE_PER_KIND, membersThatLoggedLines } from './evidenceIndex.ts';
 import {
+  buildLeaderLossStatement,
+  type EvidenceIndex,
+  MAX_EVIDENCE_PER_KIND,
+  type MemberLogLine,
+  membersThatLoggedLines,
+} from './evidenceIndex.ts';
+import {
+  connectionErrorsToMember,
   diagnoseMisconfigured,
   type LeaderLossCauseDetector,
   type LeaderLossFacts,
@@ -78,16 +85,60 @@ function missingAtLoss({ evidence, states, noticed, leader, until, timeout }: Le
   return newestFirst(counted, evidence, timeout);
 }
 
-function diagnosisOf(context: LeaderLossFacts, { member, state, from, certain, alternatives, evidence }: MemberStateSpan): LossDiagnosis {
+const connectionEnds = ({ evidence }: MemberStateSpan): LeaderLossStatement[] =>
+  evidence.filter(({ kind }) => kind === 'closed' || kind === 'refused');
+
+/** Returns whether only a restart shows that a member's process ended, at some time in this span. */
+const isShownOnlyByRestart = (span: MemberStateSpan): boolean =>
+  span.end?.kind === 'restarted' &&
+  (span.state === 'unknown' || (span.state === 'down' && span.alternatives.includes('frozen'))) &&
+  connectionEnds(span).length === 0;
+
+/** Connections that closed only after the loss were open during it, so the process was still running. */
+const wasOpenAtLoss = (context: LeaderLossFacts, { evidence }: MemberStateSpan): boolean =>
+  evidence.some(({ kind, at }) => kind === 'closed' && at > context.noticed.latest && !wasClosedBeforeUse(context, at));
+
+/** Returns whether the lines that show the end of a process date it to the loss. Otherwise it may have hung first, and ended later. */
+function isEndDated(context: LeaderLossFacts, span: MemberStateSpan): boolean {
+  const { evidence, states, noticed, missed, timeout } = context;
+  if (!isShownOnlyByRestart(span)) {
+    const ends = connectionEnds(span);
+    return ends.length === 0 || ends.some(({ at }) => at <= noticed.latest + timeout);
+  }
+  if (span.state !== 'unknown' || span.until > noticed.latest) return false;
+  // A follower that was running would have reported an earlier loss.
+  const isWitness = ({ by, at }: MemberLogLine): boolean =>
+    evidence.parts.unfiltered.has(by) &&
+    at - span.until < silenceLimitMs(evidence) &&
+    states.spansOf(by, span.until - timeout, at).every(({ state }) => state === 'up');
+  return span.until - span.from <= timeout || missed.some(isWitness);
+}
+
+/** Diagnoses a member that hung at the loss, and whose process was restarted later. This is never certain. */
+function diagnoseHungUntilRestart(context: LeaderLossFacts, span: MemberStateSpan): LossDiagnosis | undefined {
+  const { member, state, evidence, end } = span;
+  if (context.old === undefined || state !== 'down' || end?.kind !== 'restarted') return undefined;
+  // A dead process doesn't make connections time out, unless its machine is gone too.
+  const timedOut = isShownOnlyByRestart(span) && connectionErrorsToMember(context, member, 'timeout').some(({ at }) => at < span.until);
+  if (!timedOut && !wasOpenAtLoss(context, span)) return undefined;
+  const rivals = timedOut ? (['network', 'ended'] as const) : (['network'] as const);
+  return { cause: 'stalled', certain: false, rivals, isTie: true, who: [member], went: [...evidence, end] };
+}
+
+function diagnosisOf(context: LeaderLossFacts, span: MemberStateSpan): LossDiagnosis {
+  const { member, state, from, certain, alternatives, evidence } = span;
   // A filter may hide a later restart, but that doesn't matter for a loss right after the stop or the crash.
   const isJustDeclared = alternatives.includes('up') && context.noticed.at - from < 3 * context.timeout;
   const wrong = CAUSES[state] === 'stopped' ? undefined : diagnoseMisconfigured(context, member);
   if (wrong !== undefined && (wrong.certain || state !== 'down')) return wrong;
-  const rivals = alternatives.flatMap((each) => CAUSES[each] ?? []);
+  const hung = diagnoseHungUntilRestart(context, span);
+  if (hung !== undefined) return hung;
+  const isUndated = state === 'down' && context.old !== undefined && (wasOpenAtLoss(context, span) || !isEndDated(context, span));
+  const rivals = (isUndated && certain ? (['frozen', 'unreachable'] as const) : alternatives).flatMap((each) => CAUSES[each] ?? []);
   const isTie = state === 'unreachable' && rivals.length > 0;
   return {
     cause: evidence[0]?.kind === 'added' ? 'members' : (CAUSES[state] ?? 'unknown'),
-    certain: certain || isJustDeclared,
+    certain: (certain && !isUndated) || isJustDeclared,
     rivals,
     isTie,
     who: [member],
@@ -166,7 +217,7 @@ function wasClosedBeforeUse({ evidence }: LeaderLossFacts, time: LogTimeMs): boo
 
 /** Cause rule: the leader's process ended, or it couldn't be reached because of a wrong address or certificate. */
 export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
-  const { evidence, states, leader, noticed, from, timeout } = context;
+  const { evidence, states, leader, next, noticed, from, until, timeout } = context;
   if (leader === undefined) return undefined;
   const span = states.spansOf(leader, from, noticed.latest + REPORT_DELAY_MS).find((each) => {
     // The signal of a shutdown can appear after the loss if the leader's clock is ahead.
@@ -175,23 +226,26 @@ export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
     if (each.end?.kind === 'returned' && (each.until < noticed.latest + 2 * timeout || context.quorumLost !== undefined)) return false;
     // A leader that stepped down was still running then.
     if (each.from >= (context.quorumLost?.at ?? Infinity)) return false;
-    // Connections that closed only after the loss were open during it, so the process was still running.
-    const wasOpen = each.evidence.some(
-      ({ kind, at }) => at > noticed.latest && (kind === 'crashed' || (kind === 'closed' && !wasClosedBeforeUse(context, at))),
-    );
+    const wasOpen = wasOpenAtLoss(context, each) || each.evidence.some(({ kind, at }) => kind === 'crashed' && at > noticed.latest);
     return !wasOpen && each.until >= noticed.at - 2 * timeout;
   });
   if (span === undefined) return diagnoseMisconfigured(context, leader);
+  const hung = diagnoseHungUntilRestart(context, span);
+  if (hung !== undefined) return hung;
+  const isDated = isEndDated(context, span);
   const has = (kind: LeaderLossStatement['kind']): boolean => span.evidence.some((each) => each.kind === kind);
   // A leader that kept running would have logged that it stepped down.
   const isSilenceProof = logIncludesStepDowns(evidence, leader) && (span.end?.kind === 'restarted' || (has('logStops') && has('refused')));
   const certain =
-    span.state !== 'stopped' && (diagnosisOf(context, span).certain || isSilenceProof) && span.from <= noticed.latest + timeout;
+    span.state !== 'stopped' && isDated && (diagnosisOf(context, span).certain || isSilenceProof) && span.from <= noticed.latest + timeout;
   const refusals = span.evidence.filter(({ kind }) => kind === 'refused' && certain);
+  // If the others restarted too, as after a power failure, or the leader won again, nothing suggests that it was replaced before it ended.
+  const wasInOffice = next?.leader === leader || evidence.find('start', Math.max(from, span.from), until).some(({ by }) => by !== leader);
   return {
     cause: 'ended',
     certain,
-    rivals: ['network'],
+    rivals: isDated ? ['network'] : ['stalled', 'network'],
+    isTie: !isDated && isShownOnlyByRestart(span) && has('logStops') && !wasInOffice,
     who: [leader],
     went: [...(span.state === 'stopped' ? [] : span.evidence), ...(span.end?.kind === 'restarted' ? [span.end] : [])],
     wasnt: refusals.map((each) => ({ ...each, kind: 'notNetwork', lines: each.lines.slice(0, 1), count: 1 })),
