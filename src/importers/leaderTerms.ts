@@ -1,4 +1,5 @@
 /** Works out which node led which term in imported logs, from the leaders' own lines and from the lines of their followers. */
+import { groupBy } from '../base/groupBy.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
@@ -31,17 +32,16 @@ export interface LeaderTerm {
   readonly leader: NodeId;
   /** The time of the first line that shows this leadership. */
   readonly from: LogTimeMs | null;
-  /** The time at which the leader stepped down, its process ended, or a later term got a leader. Null if the logs show no end. */
+  /**
+   * The time of the first line that shows this leadership to be over: the leader stepped down, its process had certainly ended, or a
+   * later term had a leader. It may have ended earlier. Null if the logs show no end.
+   */
   until: LogTimeMs | null;
 }
 
 /** Lists each leader and term that the imported logs prove, in the order of their first evidence. */
 export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
-  const nodes = trace.lanes.map(() => ({
-    known: new NodeStateTracker(),
-    lives: 0,
-    leaderTerm: undefined as LeaderTerm | undefined,
-  }));
+  const nodes = trace.lanes.map(() => new NodeStateTracker());
   const terms = new Map<string, LeaderTerm>();
   // A server that has lost its term can lead the same term again.
   const resetAt = new Map<string, number>();
@@ -50,38 +50,45 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
   const sideOf = ({ cluster, leader, from }: LeaderTerm) => forcedClusterOf(divided, { cluster, node: leader }, from);
   const open = trace.clusters.map(() => new Map<NodeId, LeaderTerm>());
   trace.events.forEach((event, at) => {
-    const [lane, node] = [trace.lanes[event.lane], nodes[event.lane]];
+    const [lane, known] = [trace.lanes[event.lane], nodes[event.lane]];
     const leading = open[lane?.cluster ?? -1];
-    if (lane === undefined || node === undefined || leading === undefined) return;
+    if (lane === undefined || known === undefined || leading === undefined) return;
     const end = (leaderTerm: LeaderTerm | undefined, time: LogTimeMs | null): void => {
       if (leaderTerm !== undefined && leading.delete(leaderTerm.leader)) leaderTerm.until = time;
     };
-    const wasLeader = node.known.role === 'leader';
-    node.known.add(event);
+    const wasLeader = known.role === 'leader';
+    known.add(event);
     if (resetEvents.has(at)) resetAt.set(`${lane.cluster} ${lane.node}`, at);
-    if (lane.lives[node.lives]?.from === at) node.lives += 1;
     const own = leading.get(lane.node);
-    if (event.kind === 'start') {
-      end(own, event.time);
-      // Only the restart reveals that the previous process ended at its last line.
-      const died = lane.lives[node.lives - 2]?.until.time ?? null;
-      if (wasLeader && node.leaderTerm !== undefined && died !== null)
-        node.leaderTerm.until = Math.min(node.leaderTerm.until ?? died, died);
-    } else if (
-      wasLeader ? node.known.role !== 'leader' : event.reported.role === 'follower' && (node.known.term ?? Infinity) >= (own?.term ?? 0)
-    )
-      end(own, event.time);
-    const proved = leaderProvenByEvent(trace, event, node.known.term);
+    const steppedDown = wasLeader
+      ? known.role !== 'leader'
+      : event.reported.role === 'follower' && (known.term ?? Infinity) >= (own?.term ?? 0);
+    if (event.kind === 'start' || steppedDown) end(own, event.time);
+    const proved = leaderProvenByEvent(trace, event, known.term);
     if (proved === null || (proved.term === null && wasLeader)) return;
     const leader = `${lane.cluster} ${proved.leader}`;
     const key = `${leader} ${resetAt.get(leader)} ${proved.term ?? `at ${at}`}`;
     const leaderTerm = terms.get(key) ?? { cluster: lane.cluster, ...proved, from: event.time, until: null };
-    if (proved.leader === lane.node) node.leaderTerm = leaderTerm;
     if (terms.has(key)) return;
     for (const other of leading.values())
       if ((other.term ?? -1) < (proved.term ?? Infinity) && sideOf(other) === sideOf(leaderTerm)) end(other, event.time);
     terms.set(key, leaderTerm);
     leading.set(leaderTerm.leader, leaderTerm);
   });
-  return [...terms.values()];
+  const all = [...terms.values()];
+  endTermsOfDeadLeaders(trace, all);
+  return all;
+}
+
+/** A killed leader logs nothing, but the other members' lines may show its end before it has a successor. */
+function endTermsOfDeadLeaders({ why }: ImportedTrace, terms: readonly LeaderTerm[]): void {
+  const byLeader = groupBy(terms, ({ cluster, leader }) => `${cluster} ${leader}`);
+  for (const { cluster, members, changes } of why.filter(({ isTimed }) => isTimed))
+    for (const { cause, certain, who, from, at } of changes) {
+      if (cause !== 'ended' || !certain || from === null || !who.includes(from)) continue;
+      for (const id of members.find(({ name }) => name === from)?.ids ?? []) {
+        const last = byLeader.get(`${cluster} ${id}`)?.findLast((term) => term.from !== null && term.from < at);
+        if (last !== undefined) last.until = Math.min(last.until ?? at, at);
+      }
+    }
 }
