@@ -108,20 +108,26 @@ function Chapters() {
 /** Width of a log cell in px, for a short log and for a longer one. */
 const CELL = { few: 44, many: 38 } as const;
 const FEW = 4;
+/** The space on each side of the logs, in px. */
+const PADDING = 16;
+/** In a narrower panel, the style sheet hides the notes beside entries, and the cells can take their space. */
+const NOTES_FROM_WIDTH = 400;
 /** Minimum and maximum height of a log row, in px. */
 const PITCH = { min: 38, max: 51 } as const;
 
 /** Shows every node's log as stored on its disk, with rows as tall as the space allows. */
 const Logs = lazy(async () => {
-  const { logColumnRangeOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
+  const { chooseCellWidth, logColumnRangeOf, LogMatrix, matrixSizesFor } = await import('../LogsView.tsx');
   return {
     default: function Logs() {
       const frame = useFrameIgnoringHeartbeats();
       const place = useRef<HTMLDivElement>(null);
-      const height = useElementSize(place)?.height ?? 0;
+      const { width = 0, height = 0 } = useElementSize(place) ?? {};
       const count = frame.nodes.length;
-      const { base, last } = logColumnRangeOf(frame.nodes);
-      const cell = last - base <= FEW ? CELL.few : CELL.many;
+      const { base, last, hasSnapshot } = logColumnRangeOf(frame.nodes);
+      const least = last - base <= FEW ? CELL.few : CELL.many;
+      const widest = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), true);
+      const cell = width < NOTES_FROM_WIDTH ? Math.max(least, widest) : least;
       const sizes = useMemo(() => {
         const usual = matrixSizesFor(count, cell, 'usual');
         const room = Math.floor((height - usual.columnHeaderHeight - usual.footerHeight) / count);
