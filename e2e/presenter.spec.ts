@@ -266,3 +266,19 @@ test.describe('on a touch screen', { tag: '@full' }, () => {
     await expect(answers).toHaveText([/^AS10?$/, 'BS21', 'CS3', 'Dno node']);
   });
 });
+
+test('a question keeps its introduction only while the answers fit too', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=who-may-win&at=1');
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  await page.keyboard.press('Shift+P');
+  const slide = page.getByRole('region', { name: 'Slide' });
+  const introduction = slide.getByText(await slide.getByRole('paragraph').innerText());
+  await playground.idle();
+  await page.keyboard.press('PageDown');
+  await expect(slide.getByText('Press a letter')).toBeInViewport({ ratio: 1 });
+  await expect(introduction).toBeHidden();
+  await page.setViewportSize({ width: 1280, height: 1024 });
+  await expect(introduction).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByText('Press a letter')).toBeInViewport({ ratio: 1 });
+  expect(await smallTexts(page)).toEqual([]);
+});

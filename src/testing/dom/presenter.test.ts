@@ -3,6 +3,7 @@ import { screen } from '@testing-library/dom';
 import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import firstElection from '../../scenarios/lessons/02-first-election.json' with { type: 'json' };
+import handingOver from '../../scenarios/lessons/19-handing-over.json' with { type: 'json' };
 import { startSpeakerNotes } from '../../ui/features/notes/NotesPage.tsx';
 import { openLesson } from '../../ui/state/lessons/lessonNavigation.ts';
 import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
@@ -127,4 +128,11 @@ it.each([
   expect(nextIsDisabled()).toEqual([true, true]);
   await user.keyboard('{PageUp}');
   expect(nextIsDisabled()).toEqual([false, false]);
+});
+
+it('keeps a question’s introduction on the slide while the class votes', async () => {
+  await openPage({ address: '#lesson=handing-over&at=4' });
+  await user.keyboard('{Shift>}P{/Shift}');
+  await user.keyboard('{PageDown}');
+  expect(textsIn(slide(), 'h2, p').slice(0, 2)).toEqual([handingOver.steps[3]?.words, 'Which writes will be committed?']);
 });

@@ -7,7 +7,10 @@ import styles from './SlideView.module.css';
 /** The range of a slide's base font size, in px of the scaled page. */
 const FONT_SIZE = { max: 17, min: 11 } as const;
 
-/** Renders its children in the largest type at which they fit, because a class can't scroll. */
+/**
+ * Renders its children in the largest type at which they fit, because a class can't scroll. If they don't fit in the smallest, it
+ * leaves out those marked `data-optional`.
+ */
 export function FittedSlide({ children }: { children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
   // Render again, and so fit again, when the box is resized.
@@ -15,11 +18,18 @@ export function FittedSlide({ children }: { children: ReactNode }) {
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return undefined;
-    const fit = (): void => {
+    const shrinkToFit = (): boolean => {
       for (let size: number = FONT_SIZE.max; size >= FONT_SIZE.min; size -= 1) {
         element.style.fontSize = `${size}px`;
-        if (element.scrollHeight <= element.clientHeight) break;
+        if (element.scrollHeight <= element.clientHeight) return true;
       }
+      return false;
+    };
+    const fit = (): void => {
+      element.toggleAttribute('data-crowded', false);
+      if (shrinkToFit()) return;
+      element.toggleAttribute('data-crowded', true);
+      shrinkToFit();
     };
     fit();
     // Children also change by themselves, as when test results arrive.

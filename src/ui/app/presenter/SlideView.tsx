@@ -93,7 +93,7 @@ export function SlideView({ slide: { context, title, text, extra }, announces }:
   return (
     <FittedSlide>
       <div className={styles.text} aria-live={announces ? 'polite' : 'off'} data-secondary={extra !== null || undefined}>
-        {context !== undefined && <p>{context}</p>}
+        {context !== undefined && <p data-optional={extra?.is === 'answers' || undefined}>{context}</p>}
         {title !== null && <h2>{title}</h2>}
         {text
           .filter((paragraph) => paragraph !== '')

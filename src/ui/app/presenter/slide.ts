@@ -21,7 +21,7 @@ import type { AnticipatedStudentAnswer, SpeakerNotesContent } from '../../state/
 import { answerLetter, isQuestionShown } from '../../state/presenting/presentation.ts';
 
 export interface Slide {
-  /** A line above the heading: the situation that a question is about, or its correct answer. */
+  /** The text above the heading: a question's introduction, which is shown where it fits, or its correct answer. */
   readonly context?: string;
   /** The heading, in the largest type. Null if the slide has only text. */
   readonly title: string | null;
@@ -88,12 +88,9 @@ export function buildLessonSlide(
   }
 }
 
-/** A question repeats its introduction if that has at most this many characters. */
-const MAX_CONTEXT_LENGTH = 100;
-
 function questionSlide(step: PredictionLessonStep, words: SlideUiTexts): Slide {
   return {
-    ...(step.words !== '' && step.words.length <= MAX_CONTEXT_LENGTH && { context: step.words }),
+    ...(step.words !== '' && { context: step.words }),
     title: step.question,
     text: [],
     extra: { is: 'answers', answers: pollOptionsOf(step).map((choice) => formatChoice(choice, step, words)), right: null },
