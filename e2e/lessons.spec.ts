@@ -438,7 +438,7 @@ test('a solved task stays solved as the run goes on, but not in a run without th
   for (let i = 0; i < 2; i += 1) await playground.key('ControlOrMeta+z');
   await playground.cluster.crash('S2');
   await playground.cluster.run(3000);
-  await expect(panel(page)).toContainText('Goal not met');
+  await expect(panel(page)).toContainText('Not there yet');
 });
 
 test('Continue, Back and Next return to the work in a task', { tag: '@full' }, async ({ page }) => {

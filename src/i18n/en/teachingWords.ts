@@ -84,7 +84,7 @@ const lessonWords = {
     `Done in ${count === 1 ? 'one action' : `${count} actions`}. The best known solution takes ${fewest}.`,
   /** Shown while an unfinished task is paused. The page doesn't know whether `unmetGoal` can still be reached. */
   paused: (unmetGoal: string | null) =>
-    `${unmetGoal === null ? '' : `Goal not met: “${unmetGoal}”. `}Press Play to let time run, try another action, or restart the step.`,
+    `${unmetGoal === null ? '' : `Not there yet: “${unmetGoal}”. `}Press Play to let time run, try another action, or restart the step.`,
   ruledOut: (goal: string, hasActed: boolean) =>
     `Goal not met: “${goal}”. It’s too late for that now. ${hasActed ? 'Undo your actions, or restart' : 'Restart'} the step.`,
   tampered: {

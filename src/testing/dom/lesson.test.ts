@@ -110,3 +110,9 @@ it('helps with a task, restarts it after a wrong move, and ends with the summary
   await press('Next');
   expect(topBar().textContent).toContain('Lesson 3 Random timeouts1 of 5');
 });
+
+it('says that a goal isn’t met yet while the right action waits for time to run', async () => {
+  const { cluster } = await openPage({ address: '#lesson=handing-over&at=3' });
+  await cluster.step({ transfer: { from: 'S1', to: 'S3' } });
+  expect(lesson().textContent).toContain('Not there yet: “S3 leads”. Press Play to let time run');
+});
