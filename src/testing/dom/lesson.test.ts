@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { labelled, textsIn, topBar } from './support/queries.ts';
-import { clickIn, user } from './support/input.ts';
+import { click, clickIn, user } from './support/input.ts';
 import { openPage } from './support/page.tsx';
 import figure7 from '../../scenarios/lessons/10-figure-7.json' with { type: 'json' };
 
@@ -115,4 +115,19 @@ it('says that a goal isn’t met yet while the right action waits for time to ru
   const { cluster } = await openPage({ address: '#lesson=handing-over&at=3' });
   await cluster.step({ transfer: { from: 'S1', to: 'S3' } });
   expect(lesson().textContent).toContain('Not there yet: “S3 leads”. Press Play to let time run');
+});
+
+it.each([
+  ['snapshots&at=5', 'Take snapshot now'],
+  ['new-members&at=3', 'Make voter'],
+  ['handing-over&at=3', 'Transfer leadership here'],
+  ['elect-s4', 'Transfer leadership here'],
+  ['stale-lease', 'Clock at ½×'],
+])('Show me where in %s leads through the node’s menu to “%s”', async (task, item) => {
+  await openPage({ address: `#lesson=${task}` });
+  await press('Show me where');
+  expect(lesson().textContent).toContain(`⋯ (More actions) and “${item}”`);
+  await click('More actions');
+  await user.click(within(screen.getByRole('menu')).getByText(item));
+  expect(lesson().textContent).toContain('Your actions: 1');
 });
