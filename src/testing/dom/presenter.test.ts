@@ -136,3 +136,15 @@ it('keeps a question’s introduction on the slide while the class votes', async
   await user.keyboard('{PageDown}');
   expect(textsIn(slide(), 'h2, p').slice(0, 2)).toEqual([handingOver.steps[3]?.words, 'Which writes will be committed?']);
 });
+
+it('explains a task’s solution once it has played, and sets the task again on Back', async () => {
+  await openPage({ address: '#lesson=handing-over&at=3' });
+  const task = handingOver.steps[2];
+  await user.keyboard('{Shift>}P{/Shift}');
+  await user.keyboard('{PageDown}');
+  expect(textsIn(slide(), 'p')).toEqual([task?.words]);
+  await user.keyboard('{PageDown}');
+  expect(textsIn(slide(), 'p')).toEqual([task?.after]);
+  await user.keyboard('{PageUp}');
+  expect(textsIn(slide(), 'p')).toEqual([task?.words]);
+});

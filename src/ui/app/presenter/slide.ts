@@ -48,6 +48,8 @@ export interface LessonSlideProgress {
   readonly card: boolean;
   /** Whether a step that only plays has reached its last event. */
   readonly hasPlayed: boolean;
+  /** Whether the step is a task that has been solved. */
+  readonly isSolved: boolean;
   /** The id of the question whose introduction is over, so that the question itself is shown. Null if there is none. */
   readonly asked: string | null;
   /** The name of the next lesson, or null if this is the last. */
@@ -56,7 +58,7 @@ export interface LessonSlideProgress {
 
 export function buildLessonSlide(
   { lesson, at, step }: OpenLessonState,
-  { phase, card, hasPlayed, asked, ahead }: LessonSlideProgress,
+  { phase, card, hasPlayed, isSolved, asked, ahead }: LessonSlideProgress,
   words: SlideUiTexts,
 ): Slide {
   if (card) return { title: lesson.card.title, text: [lesson.card.rule, words.presenter.ahead(ahead)], extra: null };
@@ -80,7 +82,7 @@ export function buildLessonSlide(
       };
     }
     case 'do':
-      return { title: step.title, text: [step.words], extra: { is: 'goals', step } };
+      return { title: step.title, text: [isSolved && step.after !== null ? step.after : step.words], extra: { is: 'goals', step } };
     case 'show':
       return { title: null, text: step.after === null || !hasPlayed ? [step.words] : [step.words, step.after], extra: null };
     case 'play':

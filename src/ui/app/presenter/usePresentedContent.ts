@@ -5,7 +5,7 @@ import { plainText } from '../../../i18n/text.ts';
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import { hasStoryToShow, isLessonRun } from '../../../session/facts/story/storyMoments.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
-import { useHasStepPlayed, useLesson } from '../../features/lesson/useLesson.ts';
+import { useHasStepPlayed, useLesson, useTaskSolution } from '../../features/lesson/useLesson.ts';
 import { useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { useStory } from '../../features/story/StoryParts.tsx';
 import { useAllWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
@@ -76,13 +76,14 @@ function useLessonContent(): PresentedContent | null {
   const phase = useLessonQuestionPhase(id, at);
   const card = useLessonSummaryShown(id);
   const hasPlayed = useHasStepPlayed(step);
+  const isSolved = useTaskSolution(step) !== null;
   const asked = usePresentationState((state) => state.asked);
   const began = usePresentationState((state) => state.began);
   const plan = usePresentationState((state) => state.plan);
   const votes = usePolls(pollKeyOf(id, at));
   return useMemo(() => {
     if (lesson === null || step === null) return null;
-    const room = { phase, card, hasPlayed, asked, votes, began, plan, ahead: nextLessonInLecture(lesson.id, plan)?.name ?? null };
+    const room = { phase, card, hasPlayed, isSolved, asked, votes, began, plan, ahead: nextLessonInLecture(lesson.id, plan)?.name ?? null };
     const both = { lesson: words, presenter: around };
     const kind = lessonKindOf(lesson.id);
     return {
@@ -96,5 +97,5 @@ function useLessonContent(): PresentedContent | null {
       notes: buildLessonSpeakerNotes({ lesson, at, step }, room, both),
       panel: kind === 'bug' ? 'logs' : lessonStepUiNeeds(lesson, at).side,
     };
-  }, [lesson, at, step, phase, card, hasPlayed, asked, votes, began, plan, words, around]);
+  }, [lesson, at, step, phase, card, hasPlayed, isSolved, asked, votes, began, plan, words, around]);
 }

@@ -70,12 +70,12 @@ function isReplaced({ time, node, command }: TraceEvent, now: TraceEvent | null)
 }
 
 /** Returns the solution of the open task if playback has reached one, or null. Records it in the student's attempt. */
-export function useTaskSolution(step: LessonStep): TaskSolution | null {
+export function useTaskSolution(step: LessonStep | null): TaskSolution | null {
   const view = useLesson();
   const [lesson, at] = [view?.lesson.id ?? '', view?.at ?? 0];
   const known = useLessonAttempt(lesson, at).solution;
   // Select as JSON, so that frames with the same solution cause no re-render.
-  const json = useClusterState((state) => JSON.stringify(step.kind === 'do' ? findTaskSolution(step, state, known) : null));
+  const json = useClusterState((state) => JSON.stringify(step?.kind === 'do' ? findTaskSolution(step, state, known) : null));
   const solution = useMemo(() => JSON.parse(json) as TaskSolution | null, [json]);
   useLayoutEffect(() => {
     if (solution !== null) updateLessonAttempt(lesson, at, { solution });
