@@ -45,7 +45,7 @@ async function judge(...args: readonly string[]): Promise<{ code: number; terms:
 
 describe('check-logs', () => {
   const terms = [
-    { term: 2, leader: 'bdae9bbc11dd390d', name: 'n1', from: '2026-11-27T17:44:19.000Z', until: '2026-11-27T17:44:23.032Z' },
+    { term: 2, leader: 'bdae9bbc11dd390d', name: 'n1', from: '2026-11-27T17:44:19.000Z', until: '2026-11-27T17:44:23.049Z' },
     { term: 3, name: 'n3' },
     { term: 4, name: 'n1' },
   ];
