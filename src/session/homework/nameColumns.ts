@@ -3,14 +3,14 @@ import { normalizeStudentName } from './taskStart.ts';
 
 type Row = readonly string[];
 
-/** Matches a cell that is one of the headers, which are patterns. */
+/** Builds a regular expression that matches a whole cell against any of these patterns, ignoring case. */
 const anyOf = (...headers: readonly string[]): RegExp => new RegExp(`^(${headers.join('|')})$`, 'iu');
 
 const WHOLE_NAME = anyOf(
   '(full |student |display |your )?name( of student)?|student|who',
   'vollständiger name|nom complet|nombre completo|nome completo|naam|namn|navn|фио|姓名|氏名|名前|이름',
 );
-// Alone, each of these is read as the whole name, which "nom", "nombre" and "nome" can also mean.
+// "Nom", "nombre" and "nome" can also mean the whole name. That is harmless, because a first or last name alone is used as it is.
 const FIRST_NAME = anyOf('(first|given) ?name', 'vorname|prénom|nombre|nome|voornaam|förnamn|fornavn|imię|имя');
 const LAST_NAME = anyOf(
   '(last|sur|family) ?name',
@@ -44,7 +44,8 @@ export function readStudentNames(
   const [whole, first, last, account] = [headed(WHOLE_NAME), headed(FIRST_NAME), headed(LAST_NAME), headed(ACCOUNT)];
   // Beside only one part of the name, the header "Name" may mean the other part.
   const named = first.length === last.length && whole.length > 0 ? whole : [...first, ...whole, ...last];
-  const choices = [named, columns.length === 1 ? columns : account, columns.filter(hasStudentAddresses).slice(0, 1)];
+  const addresses = columns.filter(hasStudentAddresses).slice(0, 1);
+  const choices = [named, columns.length === 1 ? columns : account, addresses];
   const chosen = choices.find(({ length }) => length > 0);
   if (chosen === undefined) return null;
   const read = (row: Row, column = -1): string => row[column]?.trim() ?? '';
@@ -52,7 +53,7 @@ export function readStudentNames(
     const [one = '', other = ''] = chosen.map((column) => read(row, column));
     const name =
       whole.length > 0 && containsName(one, other) ? one : whole.length > 0 && containsName(other, one) ? other : `${one} ${other}`;
-    return { name: name.trim(), account: chosen === named ? read(row, account[0]) : '' };
+    return { name: name.trim(), account: chosen === named ? read(row, account[0] ?? addresses[0]) : '' };
   });
   return distinguishNamesakes(students);
 }

@@ -55,3 +55,8 @@ it('tells students of the same name apart by their numbers', () => {
   const rows = ['Jo Ray;101', 'Jo Ray;102', 'Tom Lee;103', 'Tom Lee;103', 'Tom Lee;'];
   expect(namesUnder('Name;Student ID', ...rows)).toEqual(['Jo Ray (101)', 'Jo Ray (102)', 'Tom Lee', 'Tom Lee', 'Tom Lee']);
 });
+
+it('tells students of the same name apart by email addresses under any header', () => {
+  const names = namesUnder('Vorname;E-Mail-Adresse', 'Jo;ray@uni.edu', 'Jo;lee@uni.edu', 'Tom;tom@uni.edu');
+  expect(names).toEqual(['Jo (ray@uni.edu)', 'Jo (lee@uni.edu)', 'Tom']);
+});
