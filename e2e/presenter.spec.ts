@@ -282,3 +282,14 @@ test('a question keeps its introduction only while the answers fit too', { tag: 
   await expect(slide.getByText('Press a letter')).toBeInViewport({ ratio: 1 });
   expect(await smallTexts(page)).toEqual([]);
 });
+
+test('Figure 8’s slide shows the first entry and the replaced ones together', { tag: '@full' }, async ({ page }) => {
+  await Playground.openDefault(page, './#lesson=figure-8&at=3');
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  await page.keyboard.press('Shift+P');
+  await expect(page.getByRole('region', { name: 'Slide' })).toBeVisible();
+  const logs = page.getByRole('grid');
+  await expect(logs.getByText('was entry 2 until').first()).toBeInViewport({ ratio: 1 });
+  await expect(logs.getByRole('columnheader')).toHaveText([/^index/, /1$/, /2$/]);
+  await expect(logs).toHaveJSProperty('scrollLeft', 0);
+});

@@ -8,6 +8,7 @@ import { offStageSubject } from './storySubject.ts';
 // These re-exports serve views that draw the logs at their own size: exported images, embedded pages and the presenter. As a
 // separate chunk they would add to every visitor's download.
 export { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from '../features/logs/geometry.ts';
+export { useColumnsToFit } from '../features/logs/removedEntriesLayout.ts';
 export { LogsPanel };
 export { LogMatrix } from '../features/logs/LogMatrix.tsx';
 export { LogsPicture } from '../features/logs/LogsPicture.tsx';

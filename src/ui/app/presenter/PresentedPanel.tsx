@@ -36,7 +36,7 @@ const MAX_DETAILED = { nodes: 6, columns: 7 } as const;
 const DENSE = { cell: 18, rowHeader: 62, gap: 3 } as const;
 
 /** Renders the logs as stored on disk. The leader's view of them is too much detail for a lecture. */
-function Logs({ parts: { logColumnRangeOf, chooseCellWidth, matrixSizesFor, LogMatrix } }: { parts: LogParts }) {
+function Logs({ parts: { logColumnRangeOf, chooseCellWidth, matrixSizesFor, useColumnsToFit, LogMatrix } }: { parts: LogParts }) {
   const frame = useFrameIgnoringHeartbeats();
   const place = useRef<HTMLDivElement>(null);
   const { base, last, hasSnapshot } = logColumnRangeOf(frame.nodes);
@@ -44,7 +44,8 @@ function Logs({ parts: { logColumnRangeOf, chooseCellWidth, matrixSizesFor, LogM
   const width = (useElementSize(place)?.width ?? 0) - 2 * PADDING;
   const columns = last - base + (hasSnapshot ? 1 : 0);
   const dense = count > MAX_DETAILED.nodes || columns > MAX_DETAILED.columns;
-  const wide = chooseCellWidth(width, columns, true);
+  const toFit = useColumnsToFit(frame);
+  const wide = chooseCellWidth(width - toFit.extraPx, toFit.columns, true);
   // Cells that show only a term can be narrow, which the twelve columns of Figure 7 need.
   const cell = dense ? Math.max(DENSE.cell, Math.min(wide, Math.floor((width - DENSE.rowHeader) / columns) - DENSE.gap)) : wide;
   const sizes = useMemo(

@@ -156,7 +156,8 @@ export function LogMatrix({
               axis={axis}
               sizes={sizes}
               first={first}
-              last={last}
+              // A lesson's removed entries are drawn in the free column, whose index isn't theirs.
+              last={annotationEnd > 0 ? Math.min(last, axis.last - 1) : last}
             />
             {frame.nodes.map((node, i) => (
               <Fragment key={node.id}>

@@ -13,6 +13,7 @@ import { useClusterState } from '../../state/PageProvider.tsx';
 import type { PredictedLog, LessonAnnotations } from '../../state/highlights.ts';
 import { columnX, hasRoomForWords, xAfterColumn, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { StruckEntry } from './LogRow.tsx';
+import { MAX_REMOVED_ENTRIES, REMOVED_CAPTION_PX, REMOVED_GAP_PX } from './removedEntriesLayout.ts';
 import styles from './LogsLessonLayer.module.css';
 
 interface MatrixLayout {
@@ -22,11 +23,6 @@ interface MatrixLayout {
   /** The height of the commit line, in px. */
   readonly height: number;
 }
-
-/** The most removed entries that fit next to a log. */
-const MAX_REMOVED_ENTRIES = 3;
-/** The width reserved for the caption that says when the entries were removed. */
-const REMOVED_CAPTION_PX = 84;
 
 /**
  * Overlays the grid of the nodes' logs with a lesson's annotations: the states that its goals ask for, drawn dashed, and the
@@ -112,7 +108,7 @@ function GoalEntry({
 }
 
 function removedEntriesX(node: NodeFrame, { axis, sizes }: MatrixLayout): number {
-  return columnX(axis, sizes, Math.max(axis.base, lastLogIndex(node)) + 1) + 14;
+  return columnX(axis, sizes, Math.max(axis.base, lastLogIndex(node)) + 1) + REMOVED_GAP_PX;
 }
 
 /** Renders the entries removed from a node's log, to the right of its current entries. */

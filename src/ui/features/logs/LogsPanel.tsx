@@ -10,6 +10,7 @@ import { GlossaryWord } from '../../components/GlossaryText.tsx';
 import { useLayoutBreakpoint, useMediaQuery } from '../../state/layoutStore.ts';
 import { logColumnRangeOf, chooseCellWidth, matrixSizesFor } from './geometry.ts';
 import { LogMatrix } from './LogMatrix.tsx';
+import { useColumnsToFit } from './removedEntriesLayout.ts';
 import styles from './LogsPanel.module.css';
 import { useElementSize } from '../../state/useElementSize.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
@@ -39,16 +40,16 @@ export function LogsPanel() {
   const narrow = mobile || layout === 'laptop';
   const count = frame.nodes.length;
   const panel = useRef<HTMLElement>(null);
-  const { base, last: logEnd, hasSnapshot } = logColumnRangeOf(frame.nodes);
+  const { base, hasSnapshot } = logColumnRangeOf(frame.nodes);
+  const toFit = useColumnsToFit(frame);
   // Deleted writes keep their columns, so the cells mustn't grow when the logs get shorter.
   const deleted = isFreePlay ? [...findDeletedWrites(frame).values()].flat() : [];
-  const last = Math.max(logEnd, ...deleted.map(({ entry }) => entry.index));
-  // The snapshot slot, if there is one, counts as one more column below.
+  const columns = Math.max(toFit.columns, ...deleted.map(({ entry }) => entry.index - base + (hasSnapshot ? 1 : 0)));
   const width = useElementSize(panel)?.width ?? 0;
   // If no entry has a command, allow narrow cells that show only the term, so that more entries fit.
   const termsSuffice = deleted.length === 0 && frame.nodes.every(({ entries }) => entries.every(({ command }) => command === null));
   const highestTerm = Math.max(...frame.nodes.map(({ entries }) => entries.at(-1)?.term ?? 0));
-  const cell = chooseCellWidth(width - 2 * PADDING, last - base + (hasSnapshot ? 1 : 0), narrow, termsSuffice ? highestTerm : undefined);
+  const cell = chooseCellWidth(width - 2 * PADDING - toFit.extraPx, columns, narrow, termsSuffice ? highestTerm : undefined);
   const height = tall ? 'tall' : low ? 'low' : 'usual';
   const plain = !usePartShown('knows');
   const sizes = useMemo(() => matrixSizesFor(count, cell, height), [count, cell, height]);
