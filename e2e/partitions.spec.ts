@@ -206,3 +206,21 @@ test('the causes in a manual run have event numbers, because its time stands sti
   await page.mouse.click(x, y);
   await expect(page.getByRole('list', { name: 'How it came about' })).toHaveText(/^#\d+S3’s election timer/);
 });
+
+test('a slide and an embed say that a write was lost, as the page does', { tag: '@full' }, async ({ page }) => {
+  const playground = await FreePlayPage.open(page);
+  const { cluster } = playground;
+  const old = await playground.leader();
+  await cluster.cutOff(old);
+  await cluster.startWrite('x', 'lost', { to: old });
+  const next = await cluster.leader();
+  await cluster.heal();
+  await cluster.agreement();
+  const link = await cluster.link();
+  await page.keyboard.press('Shift+P');
+  const slide = page.getByRole('region', { name: 'Slide' });
+  await expect(slide.getByRole('heading')).toHaveText('x = lost is gone.');
+  await expect(slide.getByRole('paragraph').last()).toContainText(`${next} leads`);
+  await page.goto(`./?embed=1${link.slice(link.indexOf('#'))}`);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText(`x = lost is gone. The network has healed. ${next} leads term 2.`);
+});

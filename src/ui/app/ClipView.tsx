@@ -2,25 +2,21 @@
 import { useMemo } from 'react';
 import { plainText } from '../../i18n/text.ts';
 import type { ClusterHandle } from '../../session/contract/cluster.ts';
-import { isFreePlayRun } from '../../session/facts/story/storyMoments.ts';
 import { RichTextView } from '../components/RichTextView.tsx';
 import { useComparisonLabels } from '../features/compare/useComparison.ts';
 import { ClipDialog } from '../features/share/clip/ClipDialog.tsx';
 import { ClipHeadline, type ClipViews } from '../features/share/clip/ClipSheet.tsx';
 import { MiniLogsContext, Stage } from '../features/stage/Stage.tsx';
-import { HeadlineTitle, useClusterHeadline } from '../features/stage/StageHeadline.tsx';
+import { HeadlineTitle } from '../features/stage/StageHeadline.tsx';
 import { useWords } from '../state/language.tsx';
-import { useClusterState, usePageState } from '../state/PageProvider.tsx';
-import { useNarration } from './freePlay/Narration.tsx';
+import { usePageState } from '../state/PageProvider.tsx';
 import { LogsPicture } from './LogsView.tsx';
+import { useStandaloneNarration } from './StandaloneHeadline.tsx';
 
 /** Renders the headline that the page has while it plays, without the hints on operating a run that has no clock. */
 function Headline() {
-  const cluster = useClusterHeadline({ asIfPlaying: true, standsAlone: true });
-  const narration = useNarration(cluster);
-  const { title, paragraphs } = useClusterState(isFreePlayRun) ? narration : { title: cluster.title, paragraphs: [cluster.detail] };
+  const { title, paragraphs, facts } = useStandaloneNarration({ asIfPlaying: true });
   const words = useWords();
-  const { facts } = cluster;
   const [detail = []] = paragraphs;
   const isHint = facts.kind === 'quiet' && facts.detail.kind === 'manual' && plainText(detail) === plainText(words.headline(facts).detail);
   return <ClipHeadline title={<HeadlineTitle title={title} />} detail={<RichTextView text={isHint ? [] : detail} />} />;

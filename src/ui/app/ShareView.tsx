@@ -6,13 +6,11 @@ import type { ExportableViews } from '../features/share/picture/OffscreenImageCo
 import { ShareDialog } from '../features/share/ShareDialog.tsx';
 import { TimelinePicture } from '../features/timeline/TimelinePicture.tsx';
 import { LogsPicture } from './LogsView.tsx';
+import { StandaloneHeadline } from './StandaloneHeadline.tsx';
 
-/**
- * Returns the Share dialog's component. The caller passes in the components of the cluster diagram, which are part of the initial
- * bundle.
- */
-export function createShareDialog(stage: Pick<ExportableViews, 'Headline' | 'Stage'>) {
-  const parts: ExportableViews = { ...stage, Logs: LogsPicture, Timeline: TimelinePicture };
+/** Returns the Share dialog's component. The caller passes in the cluster diagram, which is part of the initial bundle. */
+export function createShareDialog(Stage: ExportableViews['Stage']) {
+  const parts: ExportableViews = { Headline: StandaloneHeadline, Stage, Logs: LogsPicture, Timeline: TimelinePicture };
   return function Share({ onClose }: { onClose: () => void }) {
     return <ShareDialog onClose={onClose} pictured={parts} />;
   };

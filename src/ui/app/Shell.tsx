@@ -8,7 +8,6 @@ import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
 import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
-import { StageHeadline } from '../features/stage/StageHeadline.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
@@ -88,7 +87,7 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
   compare: lazyComponent(async () => (await import('../features/compare/CompareDialog.tsx')).CompareDialog),
   members: lazyComponent(async () => (await import('../features/members/MembersDialog.tsx')).MembersDialog),
   client: lazyComponent(async () => (await import('../features/clients/AddClientDialog.tsx')).AddClientDialog),
-  share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog({ Headline: StageHeadline, Stage })),
+  share: lazyComponent(async () => (await import('./ShareView.tsx')).createShareDialog(Stage)),
   clip: lazyComponent(async () => (await import('./ClipView.tsx')).ClipView),
   reading: lazyComponent(async () => (await import('../features/importedLogs/ImportDialog.tsx')).ImportDialog),
   marks: lazyComponent(async () => (await import('../features/stage/SymbolHelpOverlay.tsx')).SymbolHelpOverlay),

@@ -5,7 +5,6 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { Button } from '../../components/Button.tsx';
 import { LoadingFallback, LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../../components/RetryingSuspense.tsx';
-import { StageHeadline } from '../../features/stage/StageHeadline.tsx';
 import { AutoSizedStage } from '../../features/stage/AutoSizedStage.tsx';
 import { useStory } from '../../features/story/StoryParts.tsx';
 import { PlayButton } from '../../features/transport/PlayButton.tsx';
@@ -23,6 +22,7 @@ import { Logo } from '../frame/TopBar.tsx';
 import { ErrorBoundary, ErrorPanel } from '../ErrorBoundary.tsx';
 import { Notices, WorkProgressBar } from '../lazyParts.ts';
 import { toggleEmbedPlayback } from './embedMessaging.ts';
+import { StandaloneHeadline } from '../StandaloneHeadline.tsx';
 import styles from './Embed.module.css';
 
 /** Links to the full page, at the moment that is shown when the link is used. */
@@ -196,7 +196,7 @@ function EmbedContent({ opening, panels }: EmbedProps) {
         <LazyBoundary>
           <RunConditions isFromComparison={isFromComparison} />
         </LazyBoundary>
-        <StageHeadline />
+        <StandaloneHeadline />
       </header>
       <Panels panels={panels} prefersLogs={prefersLogs} />
       <Controls strip={!panels.includes('timeline')}>

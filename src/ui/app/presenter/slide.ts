@@ -6,6 +6,7 @@ import type { TaskLessonStep, PredictionLessonStep, RevealAnswerLessonStep } fro
 import { correctAnswerOf, feedbackForAnswer, correctOptionIndexes } from '../../../session/lessons/lessonAnswers.ts';
 import { simulateLessonSegment } from '../../../session/lessons/lessonRun.ts';
 import type { LessonWords, PresenterWords, CoreUiWords } from '../../../i18n/catalogue.ts';
+import type { NarrationText } from '../../../i18n/en/narration.ts';
 import { plainText } from '../../../i18n/text.ts';
 import type { OpenLessonState } from '../../features/lesson/useLesson.ts';
 import type { OpenStoryState } from '../../features/story/StoryParts.tsx';
@@ -126,6 +127,13 @@ export function buildStorySlide({ story, place, open, ended }: OpenStoryState, {
   if (open?.kind === 'chapter') return slide(open.chapter.name, ...open.chapter.text);
   if (open !== null) return slide(open.violation.property, plainText(breach(open.violation)));
   return slide(story.name ?? words.untitled, story.description ?? '');
+}
+
+/** The slide of a run without a story replaces the line above the stage, so it ends with the state of the cluster. */
+export function buildFreeRunSlide({ title, paragraphs, status }: NarrationText): Slide {
+  const join = (sentences: NarrationText['title']): string => sentences.map(({ text }) => plainText(text)).join(' ');
+  const state = status === null ? [] : [`${join(status.title)} ${plainText(status.detail)}`.trim()];
+  return { title: join(title), text: [...paragraphs.map(plainText), ...state], extra: null };
 }
 
 // The functions below build the speaker notes: what to say, which answers to expect, the vote counts and the schedule.

@@ -1,12 +1,10 @@
 // Decides what the presenter shows of the open lesson, story or free run.
 
 import { useMemo } from 'react';
-import { plainText } from '../../../i18n/text.ts';
 import type { LessonSidePanel } from '../../../scenarios/lesson/lessonDocument.ts';
 import { hasStoryToShow, isLessonRun } from '../../../session/facts/story/storyMoments.ts';
 import { lessonStepUiNeeds } from '../../../session/lessons/stepUiNeeds.ts';
 import { useHasStepPlayed, useLesson, useTaskSolution } from '../../features/lesson/useLesson.ts';
-import { useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { useStory } from '../../features/story/StoryParts.tsx';
 import { useAllWords, useLessonWords, usePresenterWords } from '../../state/language.tsx';
 import { lessonKindOf, useLessonQuestionPhase, useLessonSummaryShown } from '../../state/lessons/lessonNavigation.ts';
@@ -15,7 +13,9 @@ import { pollKeyOf, usePolls } from '../../state/presenting/classPolls.ts';
 import { nextLessonInLecture, usePresentationState } from '../../state/presenting/presentation.ts';
 import type { StepProgress } from '../frame/OpenRunTitle.tsx';
 import { sidePanelFor } from '../guided/storyFrame.ts';
+import { useStandaloneNarration } from '../StandaloneHeadline.tsx';
 import {
+  buildFreeRunSlide,
   buildLessonSlide,
   buildLessonSpeakerNotes,
   buildStorySlide,
@@ -41,7 +41,7 @@ export function usePresentedContent(): PresentedContent {
   const isGuided = useClusterState((state) => hasStoryToShow(state) || isLessonRun(state));
   const name = useClusterState((state) => state.title) ?? words.app.name;
   const hasWrites = useClusterState(({ frame }) => frame.requests.length + frame.clients.length > 0);
-  const headline = useClusterHeadline({ standsAlone: true });
+  const narration = useStandaloneNarration();
   if (lesson !== null) return lesson;
   if (story !== null && isGuided) {
     const notes = buildStorySpeakerNotes(story, words);
@@ -57,7 +57,7 @@ export function usePresentedContent(): PresentedContent {
   return {
     source: 'freeRun',
     title: { name },
-    slide: { title: headline.title.map(({ text }) => plainText(text)).join(' '), text: [plainText(headline.detail)], extra: null },
+    slide: buildFreeRunSlide(narration),
     notes: { name, say: [], answers: [], advice: null, votes: [], moments: [], at: -1, next: null, isLast: false, plan: null },
     panel: hasWrites ? 'logs' : null,
   };

@@ -1,17 +1,16 @@
 // The headline above the cluster diagram, which summarises the state of the cluster in a sentence or two.
 
-import { type ComponentType, useRef } from 'react';
+import type { ComponentType } from 'react';
 import { latestViolation, latestViolationBeforeCursor } from '../../../session/facts/brokenInvariants.ts';
 import { clusterHeadlineFacts, type ClusterHeadlineFacts } from '../../../session/facts/headline/headlineFacts.ts';
 import { failureAtPlayhead } from '../../../session/facts/story/storyMoments.ts';
 import type { Violation } from '../../../trace/verdict.ts';
 import type { FirstRenderWords } from '../../../i18n/catalogue.ts';
-import { plainText, type RichText } from '../../../i18n/text.ts';
-import { RichTextView, RunAnnouncement } from '../../components/RichTextView.tsx';
+import type { RichText } from '../../../i18n/text.ts';
+import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColors } from '../../components/termColors.ts';
 import { useWords } from '../../state/language.tsx';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import { useElementSize } from '../../state/useElementSize.ts';
 import styles from './StageHeadline.module.css';
 
 /**
@@ -49,30 +48,4 @@ export function useClusterHeadline({ asIfPlaying = false, standsAlone = false } 
   const isPaused = usePageState((state) => !state.playing && !asIfPlaying);
   const [now, broken] = JSON.parse(facts) as [ClusterHeadlineFacts, Violation | null];
   return { ...useWords().headline(now, broken, isPaused, useClusterState(failureAtPlayhead)), facts: now };
-}
-
-/** A title taller than this many px has wrapped to a second line. */
-const LINE_PX = 36;
-
-/**
- * Renders the cluster diagram's headline (a one-line summary of the cluster's state) and its line of detail, and announces
- * changes to screen readers.
- */
-export function StageHeadline() {
-  const { title, detail } = useClusterHeadline({ standsAlone: true });
-  const titleText = title.map(({ text }) => plainText(text)).join(' ');
-  const fullText = `${titleText} ${plainText(detail)}`;
-  const heading = useRef<HTMLHeadingElement>(null);
-  const long = (useElementSize(heading)?.height ?? 0) > LINE_PX;
-  return (
-    <div className={styles.caption}>
-      <h2 ref={heading} data-long={long || undefined} className={styles.title} title={titleText}>
-        <HeadlineTitle title={title} />
-      </h2>
-      <p className={styles.detail} title={plainText(detail)}>
-        <RichTextView text={detail} />
-      </p>
-      <RunAnnouncement text={fullText} initialText={fullText} />
-    </div>
-  );
 }
