@@ -284,6 +284,7 @@ export const importedLogViewWords = {
   mitLab: mitLabWords,
   fault: describeFault,
   replaced: 'replaced',
+  stopping: 'shutting down',
   oldLeader: 'old leader',
   played: importedLogReplayWords,
   told: describeImportedEvent,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { importNamedTexts, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { importNamedTexts, importSamples, importTexts, loadExcerpts } from '../../importers/read.testkit.ts';
 import { isLaneInactive } from './absenceOfLane.ts';
 
 it('counts a removed node as inactive once its log has ended', () => {
@@ -12,6 +12,13 @@ it('counts a removed node as inactive once its log has ended', () => {
     line(11, `raft: raft.node: ${removed} elected leader ${kept} at term 4`) + line(30, `raft: ${removed} became candidate at term 5`),
   );
   expect([15, 25, 35].map((second) => isLaneInactive(trace, 1, Date.UTC(2026, 5, 1, 10, 0, second)))).toEqual([false, false, true]);
+});
+
+it('counts a member that was told to stop as active while it still holds elections', () => {
+  const trace = importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log');
+  const activeAt = (second: number): string[] =>
+    trace.lanes.filter((_, lane) => !isLaneInactive(trace, lane, Date.UTC(2026, 10, 27, 17, 44, second))).map(({ label }) => label);
+  expect([37, 42, 43].map(activeAt)).toEqual([['n1'], ['n1'], []]);
 });
 
 it('counts a member as inactive once its server has started with a new id', () => {

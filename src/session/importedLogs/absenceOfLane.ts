@@ -19,12 +19,22 @@ export function absenceOfLane({ lanes, why }: ImportedTrace, lane: number, time:
   return MemberStateIndex.of(members, around).absenceAt(member.name, time);
 }
 
+/** Returns whether a node that was told to stop changes its role or term at `time` or later, before its process ends. */
+function isStillStopping({ lanes, events }: ImportedTrace, lane: number, absence: MemberStateSpan, time: number): boolean {
+  if (absence.state !== 'stopped') return false;
+  const { spans = [], lives = [] } = lanes[lane] ?? {};
+  const timeOf = ({ from }: { from: number }): number => events.get(from)?.time ?? -Infinity;
+  const restart = lives[partitionPoint(lives, (life) => timeOf(life) <= absence.from)]?.from ?? Infinity;
+  const next = spans[partitionPoint(spans, (span) => timeOf(span) < time)];
+  return next !== undefined && next.from < restart && timeOf(next) < absence.until;
+}
+
 /** Returns whether a lane's node no longer acts in its last logged role. A removed node may run on, so it does until its log ends. */
 export function isLaneInactive(trace: ImportedTrace, lane: number, time: number | null): boolean {
   if (time === null) return false;
   const replacement = trace.termResets.find(({ replacedLane }) => replacedLane === lane);
   if (time >= (trace.events.get(replacement?.at ?? -1)?.time ?? Infinity)) return true;
   const absence = absenceOfLane(trace, lane, time);
-  if (absence === undefined) return false;
+  if (absence === undefined || isStillStopping(trace, lane, absence, time)) return false;
   return isNotRunning(absence) || (absence.state === 'removed' && time > (trace.lanes[lane]?.lives.at(-1)?.until.time ?? Infinity));
 }

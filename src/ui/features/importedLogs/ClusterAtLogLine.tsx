@@ -206,7 +206,8 @@ function Node({ place, known, isDown, fault, absence, isSuperseded, geometry, wr
   const { role, term } = known;
   const names = useNodeNames();
   const inProductTerms = useProductTerms();
-  const inferred = absence !== undefined ? words.lostLeader.state(absence) : isDown ? words.replaced : null;
+  const missing = absence?.state === 'stopped' && !isDown ? words.stopping : absence && words.lostLeader.state(absence);
+  const inferred = missing ?? (isDown ? words.replaced : null);
   const trouble = fault === undefined ? inferred : words.fault(fault, names.label);
   const isOldLeader = role === 'leader' && (fault?.state === 'partitioned' || isSuperseded);
   const form = isDown ? 'crashed' : isOldLeader ? 'oldLeader' : (role ?? 'unknown');
