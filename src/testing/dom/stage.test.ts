@@ -107,7 +107,14 @@ it('acts on a message, and cuts each direction of a link, from their menus', asy
   expect(cutsOf(page)).toEqual(['S3>S1']);
   await rightClick(link, 'Cut both ways');
   expect(cutsOf(page)).toEqual(['S1>S3', 'S3>S1']);
-  await rightClick(link, 'Heal');
+  await rightClick(node('S3'), 'Cut or heal one link…');
+  await choose('Link S1–S3, cut');
+  await choose('Heal S1 → S3 only');
+  expect(cutsOf(page)).toEqual(['S3>S1']);
+  await rightClick(node('S3'), 'Cut or heal one link…');
+  expect(textsIn(menu(), '[role=menuitem]')).toEqual(['Link S1–S3, cut S3 → S1', 'Link S2–S3']);
+  await choose('Link S1–S3, cut S3 → S1');
+  await choose('Heal');
   expect(cutsOf(page)).toEqual([]);
 });
 

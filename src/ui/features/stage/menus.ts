@@ -152,8 +152,14 @@ function linkEntries(cluster: ClusterHandle, id: NodeId, tools: NodeMenuContext)
     .filter(({ a, b }) => a === id || b === id);
   const cut = cutDirectionsByLink(links, cuts);
   return links.map((link) => {
-    const label = stageMenus.menu.ofLink(link.a, link.b);
-    return { label, run: () => tools.openNext(label, buildLinkMenu(cluster, stageMenus, link, cut.get(link.key) ?? null)) };
+    const { menu } = stageMenus;
+    const name = menu.ofLink(link.a, link.b);
+    const state = cut.get(link.key) ?? null;
+    const labels = { both: menu.cutLink(name), ab: menu.oneWayLink(name, link.a, link.b), ba: menu.oneWayLink(name, link.b, link.a) };
+    return {
+      label: state === null ? name : labels[state],
+      run: () => tools.openNext(name, buildLinkMenu(cluster, stageMenus, link, state)),
+    };
   });
 }
 
@@ -252,14 +258,14 @@ export function buildLinkMenu(
       disabledReason: state === 'both' ? reasons.cut : null,
     },
     {
-      label: menu.cutOnly(a, b),
-      gives: 'cut',
+      label: state === 'both' ? menu.healOnly(b, a) : menu.cutOnly(a, b),
+      gives: state === 'both' ? 'heal' : 'cut',
       run: cutOneDirection(cluster, ab, ba, state === 'ba' || state === 'both'),
       disabledReason: state === 'ab' ? reasons.cut : null,
     },
     {
-      label: menu.cutOnly(b, a),
-      gives: 'cut',
+      label: state === 'both' ? menu.healOnly(a, b) : menu.cutOnly(b, a),
+      gives: state === 'both' ? 'heal' : 'cut',
       run: cutOneDirection(cluster, ba, ab, state === 'ab' || state === 'both'),
       disabledReason: state === 'ba' ? reasons.cut : null,
     },
