@@ -25,6 +25,7 @@ import {
   unrolled,
   type UntilAction,
 } from './decodedScenario.ts';
+import { type AbsenceCheck, findAbsenceChecks, findWritten } from './unwrittenValues.ts';
 import { type ExpectationMismatch, findVacuousExpectations } from './expectation.ts';
 import { type ExpectationMistake, findExpectationMistakes } from './expectationMistakes.ts';
 import { type NodeNames, resolveStep } from './nodeReferences.ts';
@@ -156,6 +157,7 @@ class ScenarioExecution {
   /** The paths of the assertions inside a `repeat` that have failed. Each is reported once. */
   readonly #failedPaths = new Set<string>();
   readonly #unchecked = new Map<string, VacuousExpectation>();
+  readonly #absenceChecks = new Map<string, AbsenceCheck & { readonly step: number }>();
   readonly #expectedViolations = new Set<string>();
   #expectsUndecided = false;
 
@@ -204,6 +206,8 @@ class ScenarioExecution {
         ? yield* runUntil(step, this.#exact, world, stateNow, this.#budget)
         : toProblem(checkExpectation(step, simulation, stateNow()));
     for (const each of findVacuousParts(step, stateNow())) this.#unchecked.set(`${number} ${each.path}`, { step: number, ...each });
+    for (const each of findAbsenceChecks(step))
+      this.#absenceChecks.set(`${number} ${each.path} ${each.subject}`, { step: number, ...each });
     if (Array.isArray(step.partial['refusals'])) this.#skipped.clear();
     if (step.partial['linearizable'] === null) this.#expectsUndecided = true;
     if (problem === null) for (const property of step.violated ?? []) this.#expectedViolations.add(property);
@@ -217,16 +221,27 @@ class ScenarioExecution {
       return reason === undefined ? report : { ...report, kind: 'failed', reason };
     });
     const expectedViolations = [...this.#expectedViolations];
+    const run = this.#world.simulation.toRun();
+    // After a failed step, the writes of later steps are missing from the run.
+    if (this.#reports.every(({ kind }) => kind !== 'failed')) this.#noteUnwritten(run);
     return {
       reports,
       state,
-      run: this.#world.simulation.toRun(),
+      run,
       ok: reports.every(({ kind }) => kind === 'idle') && (state.violations.length === 0 || expectedViolations.length > 0),
       expectedViolations,
       names: this.names,
       undecided: state.linearizable === null && !this.#expectsUndecided,
-      unchecked: [...this.#unchecked.values()],
+      unchecked: [...this.#unchecked.values()].sort((a, b) => a.step - b.step),
     };
+  }
+
+  #noteUnwritten(run: Run): void {
+    const written = this.#absenceChecks.size === 0 ? null : findWritten(run);
+    if (written === null) return;
+    const explained = new Set([...this.#unchecked.values()].map(({ step }) => step));
+    for (const { step, path, subject } of this.#absenceChecks.values())
+      if (!written.has(subject) && !explained.has(step)) this.#unchecked.set(`${step} ${path}`, { step, path, mistake: 'neverWritten' });
   }
 }
 

@@ -79,7 +79,7 @@ describe('without node ids', () => {
   });
 
   it('an expectation that checks nothing is pointed out', () => {
-    expect(play([{ expect: isGone }, { expect: { everyNode: {} } }]).unchecked).toEqual([{ step: 2, path: '' }]);
+    expect(play([{ expect: isGone }, { expect: { everyNode: {} } }, ...lostWrite]).unchecked).toEqual([{ step: 2, path: '' }]);
   });
 });
 
@@ -256,6 +256,9 @@ describe('an expectation that passes by mistake', () => {
     [{ state: { l: { not: { oneOf: ['a', 'b'] } } } }, 'another type'],
     [{ state: { 'k{i}': { absent: true } } }, 'outside any repeat'],
     [lacks({ set: ['x', '{i}'] }), 'outside any repeat'],
+    [lacks({ set: ['x', 'other'] }), 'log: nothing in this run writes this'],
+    [lacks({ delete: 'x' }), 'log: nothing in this run writes this'],
+    [{ state: { y: { absent: true } } }, 'state.y: nothing in this run writes this'],
   ])('gets one note: %j', (part, note) => {
     for (const step of [
       { expect: { nodes: { S1: part } } },
@@ -270,6 +273,12 @@ describe('an expectation that passes by mistake', () => {
     expect(after({ expect: { requests: { last: { result: { not: '1' } } } } }).unchecked).toMatchObject([{ mistake: 'otherType' }]);
   });
 
+  it('gets no note about a write that comes later, or that an automatic client may make', () => {
+    const isAbsent = { expect: { everyNode: { ...lacks({ set: ['y', '2'] }), state: { y: { absent: true } } } } };
+    expect(after(isAbsent, { propose: { to: 'S1', set: ['y', '2'] } }).unchecked).toEqual([]);
+    expect(after(isAbsent, { startClient: { client: 'c1' } }).unchecked).toEqual([]);
+  });
+
   it('isn’t confused with one that could fail', () => {
     const steps = [
       lacks({ cas: ['x', null, '1'], set: { absent: true } }),
@@ -277,6 +286,6 @@ describe('an expectation that passes by mistake', () => {
       { log: { last: { not: 7 } }, leader: { not: null } },
       { state: { x: { not: '2' }, l: { not: { contains: 'b' } }, 'k{i}': { not: { contains: 'a' } } } },
     ].map((everyNode) => ({ expect: { everyNode } }));
-    expect(after({ repeat: 2, steps }).lines).toEqual([]);
+    expect(after({ repeat: 2, steps }, { propose: { to: 'S1', cas: ['x', null, '1'] } }).lines).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 // a run directly. It becomes a step of the document, which is then run again.
 
 import type { NodeId } from '../../raft/types.ts';
-import type { ScenarioStepProblem } from '../../scenarios/runner.ts';
+import type { ScenarioStepProblem, VacuousPart } from '../../scenarios/runner.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
 import type { StepDocument } from '../../trace/scenario.ts';
 import type { StoryPlaybackPosition } from '../../trace/story.ts';
@@ -23,6 +23,8 @@ export interface RecordedStepResult {
   /** The moment after the step. */
   readonly at: StoryPlaybackPosition;
   readonly problem: ScenarioStepProblem | null;
+  /** The first part of an assertion that can't fail. */
+  readonly vacuous?: VacuousPart;
   /** The nodes that have a name after the step. */
   readonly names: readonly (readonly [name: string, node: NodeId | null])[];
   /** For a failed `expect`: how much later it would pass, or null if an `until` would fail too. Absent if that wasn't tried. */

@@ -196,7 +196,7 @@ export class EngineRecorder {
     const { simulation } = world;
     const now = (): StoryPlaybackPosition => ({ event: simulation.eventCount, time: simulation.now });
     const ends: Omit<RecordedStepResult, 'problem'>[] = [];
-    const { reports, run, state, expectedViolations } = await this.#engine.work.runToEnd(
+    const { reports, run, state, expectedViolations, unchecked } = await this.#engine.work.runToEnd(
       runScenarioResumable(scenario, world, this.#wording, (_, names) => ends.push({ at: now(), names: [...names] })),
     );
     const end = now();
@@ -204,7 +204,10 @@ export class EngineRecorder {
     if (!isComplete) ends.push({ at: end, names: [] });
     // A `repeat` can have several reports, and one without effect must not hide a failure.
     const problems = new Map([...reports, ...reports.filter(({ kind }) => kind !== 'idle').reverse()].map((each) => [each.step, each]));
-    const steps = ends.map((each, i): RecordedStepResult => ({ ...each, problem: problems.get(i + 1) ?? null }));
+    const steps = ends.map((each, i): RecordedStepResult => {
+      const vacuous = unchecked.find(({ step }) => step === i + 1);
+      return { ...each, problem: problems.get(i + 1) ?? null, ...(vacuous && { vacuous }) };
+    });
     if (scenario.setup.network.mode === 'timed') {
       await this.#tryWaiting(toDocument(text), steps);
       if (isComplete && cursor !== undefined && cursor.time > end.time)

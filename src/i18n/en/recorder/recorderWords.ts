@@ -1,6 +1,6 @@
 // The messages of the recorder.
 
-import type { ScenarioStepProblem } from '../../../scenarios/runner.ts';
+import type { ScenarioStepProblem, VacuousPart } from '../../../scenarios/runner.ts';
 import type { RecordedStepResult } from '../../../session/contract/recording.ts';
 import type { RefusalOrErrorMessage } from '../../../session/contract/refusalReason.ts';
 import type { NodeObstacle } from '../../../session/facts/recorder/failingNodes.ts';
@@ -14,6 +14,7 @@ import { plainText } from '../../text.ts';
 import { capitalize, countWithNoun, formatKeyValueWrite, formatMs, pluralize, spellNumber } from '../nouns.ts';
 import { formatFailureReason } from '../refusals.ts';
 import { describeIneffectiveScenarioStep } from '../scenarioReasons.ts';
+import { describeVacuousPart } from '../scenarioReport.ts';
 import { describeScenarioStepFailure } from '../stepFailures.ts';
 import { describeDifference, describeExpectation, editableValue, formatStepNode, labelDifference } from './conditions.ts';
 import { describeScenarioStep } from './steps.ts';
@@ -40,6 +41,10 @@ export const recorderWords = {
   moment: ({ event, time }: StoryPlaybackPosition, isManual: boolean) => (isManual ? `event ${event}` : `${(time / 1000).toFixed(3)} s`),
   statuses: { passes: 'passes', fails: 'fails', done: 'done', noEffect: 'no effect', notReached: 'not reached' },
   problem: describeProblem,
+  vacuous: (part: VacuousPart) =>
+    part.mistake === 'neverWritten'
+      ? 'Nothing in this run writes that, so it is always absent. Has a key or a value changed in another step?'
+      : `${describeVacuousPart(part, 'This step')}.`,
   nodeLabel: labelDifference,
   obstacle: describeObstacle,
   earlierValue: (edit: RecordingEdit) => {
@@ -106,7 +111,7 @@ export const recorderWords = {
   },
 };
 
-function describeVerdict({ assertions, failing, ineffective, isCutShort, violated }: RecordingVerdict): string {
+function describeVerdict({ assertions, failing, ineffective, vacuous, isCutShort, violated }: RecordingVerdict): string {
   if (isCutShort) return `${capitalize(describeSteps(failing, 'fails', 'fail'))}.`;
   if (failing.length > 0) {
     const some = `${capitalize(spellNumber(failing.length))} of the ${spellNumber(assertions)} assertions ${pluralize(failing.length, 'fails', 'fail')}.`;
@@ -116,6 +121,7 @@ function describeVerdict({ assertions, failing, ineffective, isCutShort, violate
   if (assertions === 0) return 'Everything you do becomes a step.';
   const pass =
     assertions === 1 ? 'The assertion passes' : `${assertions === 2 ? 'Both' : `All ${spellNumber(assertions)}`} assertions pass`;
+  if (vacuous.length > 0) return `${pass} in this run, but ${describeSteps(vacuous, 'has', 'have')} a check that can’t fail.`;
   return `${pass} in this run${ineffective.length === 0 ? '' : `, but ${describeSteps(ineffective, 'has', 'have')} no effect`}.`;
 }
 
@@ -176,5 +182,8 @@ function describeProblem(problem: ScenarioStepProblem): string {
 /** The scenario's reader counts steps from 0 in its paths, and the list from 1. */
 function describeRefusal(reason: RefusalOrErrorMessage): string {
   if (typeof reason === 'string' || reason.kind !== 'document') return formatFailureReason(reason);
+  // This follows a move or a deletion, after which the error's step number differs from the one on screen.
+  const name = /a name from an earlier "let", found "([^"]*)"$/.exec(reason.defect)?.[1];
+  if (name !== undefined) return `A step would use the name “${name}” before another step has given it to a node.`;
   return `${capitalize(reason.defect.replace(/^(step|chapter)s\[(\d+)\]\S*:/, (_, what: string, index: string) => `${what} ${Number(index) + 1}:`))}.`;
 }

@@ -31,6 +31,8 @@ export interface RecordingVerdict {
   readonly failing: readonly number[];
   /** The indexes of the steps that have no effect, such as restarting a node that is up. */
   readonly ineffective: readonly number[];
+  /** The indexes of the assertions with a part that can't fail. */
+  readonly vacuous: readonly number[];
   /** True if a step has ended the run, or failed without being an assertion. */
   readonly isCutShort: boolean;
   readonly violated: readonly string[];
@@ -43,6 +45,7 @@ export function judgeRecording({ steps = [] }: ScenarioDocument, results: Record
     passed: statuses.filter((status) => status === 'passes').length,
     failing: statuses.flatMap((status, i) => (status === 'fails' ? [i] : [])),
     ineffective: statuses.flatMap((status, i) => (status === 'noEffect' ? [i] : [])),
+    vacuous: results.steps.flatMap(({ vacuous }, i) => (vacuous === undefined ? [] : [i])),
     isCutShort: steps.some((step, i) => statuses[i] === 'notReached' || (statuses[i] === 'fails' && !isAssertionStep(step))),
     violated: results.violated,
   };

@@ -39,7 +39,7 @@ export function VerdictLine({ verdict }: { verdict: RecordingVerdict }) {
   const tone =
     failing !== undefined || verdict.violated.length > 0
       ? 'bad'
-      : verdict.passed > 0 && verdict.ineffective.length === 0
+      : verdict.passed > 0 && verdict.ineffective.length + verdict.vacuous.length === 0
         ? 'good'
         : 'plain';
   return (

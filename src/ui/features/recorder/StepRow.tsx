@@ -177,7 +177,7 @@ function StepProblem({ index, result }: { index: number; result: RecordedStepRes
   const { problem, passesAfterMs, electionBefore } = result;
   const page = usePage();
   const words = useRecorderWords();
-  if (problem === null) return null;
+  if (problem === null) return result.vacuous && <p className={styles.problem}>{words.vacuous(result.vacuous)}</p>;
   const wait = () =>
     void editRecording(
       page,

@@ -265,6 +265,24 @@ describe('recording', () => {
     expect(verdict()).toBe('The assertion passes in this run.');
   });
 
+  it('says that an assertion can’t fail once the write that it is about has been edited', async () => {
+    const write = (value: string) => ({ propose: { to: 'S1', set: ['x', value] } }) as const;
+    const isAbsent = { everyNode: { log: { not: { contains: { command: { set: ['x', 'apple'] } } } } } };
+    const { page, verdict, results } = await open({ steps: [write('apple'), { expect: isAbsent }] });
+    expect(verdict()).toBe('The assertion passes in this run.');
+    await editRecording(page, (document) => spliceSteps(document, 0, 1, [write('plum')]), 0);
+    expect(verdict()).toBe('The assertion passes in this run, but step 2 has a check that can’t fail.');
+    expect(words.vacuous(assertDefined(results().steps[1]?.vacuous, 'the note'))).toMatch(/^Nothing in this run writes that/);
+  });
+
+  it('refuses to move a step before the one that names its node, without a step number', async () => {
+    const { page } = await open({ steps: [{ let: { old: 'S1' } }, { crash: { who: 'old' } }] });
+    expect(await editRecording(page, (document) => moveStep(document, 1, 0), 1)).toBe(false);
+    expect(words.refused(assertDefined(recorderStore.getState().refused, 'the refusal').reason)).toBe(
+      'Nothing was changed. A step would use the name “old” before another step has given it to a node.',
+    );
+  });
+
   it('suggests an unmet assertion that the latest write is gone, even if it was committed', async () => {
     const { page, state } = await open({ steps: [{ run: 600 }, { propose: { to: { who: 'leader' }, set: ['x', '1'] } }] });
     await page.playTo(800);
