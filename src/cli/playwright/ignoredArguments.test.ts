@@ -30,6 +30,19 @@ it.each<[method: string, args: unknown[], warnings: string[]]>([
   expect(printed).toEqual(warnings.map((text) => `Warning: cluster.${method}() ${text}`));
 });
 
+it('warns when a second cutOff reconnects a node, unless the network was healed', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  const cluster = new RaftCluster(page, '');
+  await cluster.cutOff('S1');
+  await cluster.cutOff('S1', 'S2');
+  await cluster.heal();
+  await cluster.cutOff('S3');
+  await cluster.cutOff('S4');
+  const printed = warn.mock.calls.flat();
+  warn.mockRestore();
+  expect(printed).toEqual([expect.stringContaining('cluster.cutOff() reconnects S3.')]);
+});
+
 it.each<[method: string, args: unknown[]]>([
   ['crash', [Promise.resolve('S1')]],
   ['cutOff', [Promise.resolve('S1')]],

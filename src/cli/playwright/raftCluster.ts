@@ -36,6 +36,8 @@ export class RaftCluster {
   #isConditionExposed = false;
   /** Whether the run on the page was left there by a previous test. */
   #hasStaleRun = false;
+  /** The nodes of the last `cutOff`, until the network is healed or partitioned again. */
+  #cutOffNodes: readonly string[] = [];
 
   constructor(page: Page, address: string) {
     this.page = page;
@@ -46,6 +48,7 @@ export class RaftCluster {
   open(source: RunSource = {}): Promise<ClusterNow> {
     if ('link' in source) warnOfUnknownOptions('open', source, ['link', 'runCode']);
     this.#hasStaleRun = false;
+    this.#cutOffNodes = [];
     return this.#call('open', source);
   }
 
@@ -199,7 +202,12 @@ export class RaftCluster {
   async cutOff(...nodes: readonly string[]): Promise<ClusterNow> {
     if (nodes.length === 0) warnOfCall('cutOff', 'was given no node, so it cuts nothing.');
     const others = Object.keys((await this.now()).nodes).filter((node) => !nodes.includes(node));
-    return this.partition(nodes, others);
+    const rejoining = this.#cutOffNodes.filter((node) => !nodes.includes(node));
+    if (rejoining.length > 0)
+      warnOfCall('cutOff', `reconnects ${rejoining.join(', ')}. To keep the earlier cut, use partition(). To end it, call heal() first.`);
+    const now = await this.partition(nodes, others);
+    this.#cutOffNodes = nodes;
+    return now;
   }
 
   /** Partitions the network, so that nodes can reach only others in the same group. */
@@ -238,9 +246,11 @@ export class RaftCluster {
   }
 
   /** Performs any step of the scenario format. */
-  step(step: StepDocument, ...extra: never[]): Promise<ClusterNow> {
+  async step(step: StepDocument, ...extra: never[]): Promise<ClusterNow> {
     warnOfExtraArguments('step', extra, 'one step');
-    return this.#call('step', step);
+    const now = await this.#call('step', step);
+    if ('heal' in step || 'partition' in step) this.#cutOffNodes = [];
+    return now;
   }
 
   /** Returns a link to the run up to this moment, as a URL fragment that starts with `#`. */
@@ -256,6 +266,7 @@ export class RaftCluster {
   /** Discards the current run. Unless `open` is called first, the next call starts a new cluster. */
   beginAnew(): void {
     this.#hasStaleRun = this.isOpen;
+    this.#cutOffNodes = [];
   }
 
   /** Whether a run is open. */
