@@ -238,6 +238,7 @@ describe('a manual request’s label', () => {
     expect(outcome({ op: 'propose', command: { cas: ['x', '1', '2'] }, result: false })).toBe('no effect');
     expect(outcome({ status: 'refused', leader: 'S2' })).toMatchInlineSnapshot(`"refused: ask S2"`);
     expect([null, 'S5'].map((leader) => outcome({ status: 'refused', leader }))).toEqual(['refused', 'refused']);
+    expect(outcome({ status: 'refused', reason: { kind: 'targetTooSlow', node: 'S5', target: 'S3', timeoutMs: 150 } })).toBe('given up');
     expect(outcome({ status: 'unknown' })).toBe('outcome unknown');
     expect(outcome({ op: 'transfer', target: 'S3' })).toBe('S3 leads');
   });

@@ -356,6 +356,7 @@ function outcome(request: RequestRecord, short: (value: string) => string): stri
     case 'pending':
       return 'waiting';
     case 'refused':
+      if (request.reason?.kind === 'targetTooSlow') return 'given up';
       return request.leader === null || request.leader === request.to ? 'refused' : `refused: ask ${request.leader}`;
     case 'unknown':
       return 'outcome unknown';
