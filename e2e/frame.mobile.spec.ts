@@ -263,3 +263,13 @@ test('a tablet shows the whole speed', { tag: '@full' }, async ({ page }) => {
   await (await Playground.openDefault(page)).elect();
   expect(await page.getByText('1/20 speed').evaluate((button) => button.scrollWidth - button.clientWidth)).toBe(0);
 });
+
+test('an answer about a node never leaves its buttons in view without its name', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  const old = await playground.elect();
+  await playground.cluster.cutOff(old);
+  await playground.cluster.leader();
+  await page.getByRole('button', { name: `Why does ${old} still think it leads?` }).tap();
+  await expect(page.getByTestId('why')).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByTestId('inspector').getByRole('button', { name: 'Crash' })).not.toBeInViewport();
+});

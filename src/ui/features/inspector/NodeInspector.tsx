@@ -130,9 +130,9 @@ export function NodeInspector({ id }: { id: NodeId }) {
   const wanted = useUiState(({ chosenQuestion }) => (chosenQuestion?.about === selection ? chosenQuestion.question : null));
   const want = (question: string) => selectAndAskWhy(cluster, { kind: 'node', node: id }, question);
   const answer = useRef<HTMLDivElement>(null);
-  // On a phone, the node's header and buttons fill the column, and would hide the answer that the user asked for.
+  // On a phone, the node's header and buttons fill the column, and would hide the answer. Both scroll out of view together.
   useEffect(() => {
-    if (wanted !== null && layoutStore.getState().phone) answer.current?.scrollIntoView({ block: 'nearest' });
+    if (wanted !== null && layoutStore.getState().phone) answer.current?.scrollIntoView({ block: 'start' });
   }, [wanted]);
   if (node === null || whys === null) return <MissingSelectionNotice kicker={labels.kicker} title={id} text={labels.gone} />;
   const why = whys.find((each) => whyQuestionKeyOf(each) === wanted) ?? whys[0];
