@@ -169,6 +169,22 @@ test('hands are counted with mouse and keyboard together, and stay while the ans
   await expect(slide.getByRole('listitem')).toHaveText(counts);
 });
 
+test('the answer’s slide compares the second vote with the first', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=figure-8&at=2');
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  await page.keyboard.press('Shift+P');
+  const slide = page.getByRole('region', { name: 'Slide' });
+  await expect(slide).toContainText('S1 leads again');
+  await playground.idle();
+  await page.keyboard.press('PageDown');
+  await expect(slide).toContainText('Can entry 2 still disappear?');
+  await page.keyboard.type('a12d8va3d18');
+  await page.keyboard.press('PageDown');
+  await expect(slide.getByText('18 of 21 got it right. In the vote before, 8 of 20 did.')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText('was entry 2 until')).toHaveCount(2);
+  expect(await smallTexts(page)).toEqual([]);
+});
+
 test('a reload keeps the open question, and then its answer', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=cut-in-two&at=4');
   await playground.chooseFromMore('Present to a room');

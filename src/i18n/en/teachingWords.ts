@@ -153,6 +153,7 @@ export const presenterWords = {
   reveal: 'Find out',
   rightAnswer: (letter: string, text: string) => `Answer ${letter} · ${text}`,
   rightHands: (right: number, all: number) => `${right} of ${all} got it right.`,
+  rightHandsBefore: (right: number, all: number) => `In the vote before, ${right} of ${all} did.`,
   ahead: (lesson: string | null) => (lesson === null ? 'That was the last lesson.' : `Next: ${lesson}.`),
   goals: 'Goals',
   /** Matches the entry numbers that a text mentions, as in "entries 3 and 4". */

@@ -20,13 +20,18 @@ interface AnswersToCountProps {
   readonly right: number | null;
 }
 
-/** Returns the id of the question that the current step asks or answers, and the hands counted for each answer in this presentation. */
-function useHands(): { readonly question: string; readonly hands: readonly number[]; readonly all: number } {
+const sumOf = (hands: readonly number[]): number => hands.reduce((sum, each) => sum + each, 0);
+
+/**
+ * Returns the id of the question that the current step asks or answers, and the hands counted for each answer in this presentation:
+ * in the latest vote, and in the one before it.
+ */
+function useHands(): { readonly question: string; readonly hands: readonly number[]; readonly earlier: readonly number[] } {
   const lesson = useLesson();
   const began = usePresentationState((state) => state.began);
   const question = pollKeyOf(lesson?.lesson.id ?? '', (lesson?.at ?? 0) - (lesson?.step.kind === 'reveal' ? 1 : 0));
-  const hands = currentPoll(usePolls(question), began)?.hands ?? [];
-  return { question, hands, all: hands.reduce((sum, each) => sum + each, 0) };
+  const polls = usePolls(question);
+  return { question, hands: currentPoll(polls, began)?.hands ?? [], earlier: currentPoll(polls.slice(0, -1), began)?.hands ?? [] };
 }
 
 /** Many answers of at most this many characters, such as names of nodes, go in two columns. */
@@ -80,8 +85,12 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
 /** Shows the total count, or how to count, below a question. After the reveal, shows how many answered correctly. */
 function PollSummary({ right }: Pick<AnswersToCountProps, 'right'>) {
   const words = usePresenterWords();
-  const { hands, all } = useHands();
-  if (right !== null) return all > 0 && <p className={styles.hands}>{words.rightHands(hands[right] ?? 0, all)}</p>;
+  const { hands, earlier } = useHands();
+  const all = sumOf(hands);
+  if (right !== null) {
+    const before = sumOf(earlier) > 0 ? words.rightHandsBefore(earlier[right] ?? 0, sumOf(earlier)) : '';
+    return all > 0 && <p className={styles.hands}>{`${words.rightHands(hands[right] ?? 0, all)} ${before}`.trim()}</p>;
+  }
   return <p className={styles.hands}>{all > 0 ? words.hands(all) : words.howToCount}</p>;
 }
 
