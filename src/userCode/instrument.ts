@@ -38,7 +38,6 @@ import type {
   Node,
   Program,
 } from '@babel/types';
-import { findClosestSpelling } from '../base/spelling.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
 import { UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { truncateText } from './describeValue.ts';
@@ -57,6 +56,7 @@ import {
   identifierNameOf,
 } from './scopes.ts';
 import { emitEnum, referencedEnumMembers } from './enums.ts';
+import { diagnoseUnknownName } from './unknownName.ts';
 
 const TYPE_ONLY_NODES =
   /^TS(TypeAnnotation|TypeParameter\w+|InterfaceDeclaration|TypeAliasDeclaration|DeclareFunction|DeclareMethod|IndexSignature)$/;
@@ -367,7 +367,7 @@ export class SourceInstrumenter {
     for (const id of bindingPatternIdentifiers(to)) {
       const binding = this.bindingOf(id.name);
       if (binding === undefined)
-        return id.name === 'exports' ? this.emitVerbatim(node) : this.#emitFailure(this.#unknownNameDiagnostic(id.name), id);
+        return id.name === 'exports' ? this.emitVerbatim(node) : this.#emitFailure(this.#unknownNameDiagnostic(id), id);
       if (binding.kind === 'const' || binding.kind === 'import') return this.#emitFailure({ kind: 'constant', name: id.name }, id);
       if (binding.depth === this.depth) continue;
       this.#assignedWithin[binding.depth] = true;
@@ -380,16 +380,14 @@ export class SourceInstrumenter {
   #emitIdentifier(node: Identifier): string {
     const { name } = node;
     const binding = this.bindingOf(name);
-    if (binding === undefined) return ALLOWED_GLOBALS.includes(name) ? name : this.#emitFailure(this.#unknownNameDiagnostic(name), node);
+    if (binding === undefined) return ALLOWED_GLOBALS.includes(name) ? name : this.#emitFailure(this.#unknownNameDiagnostic(node), node);
     if (binding.kind === 'import') rejectSource({ kind: 'imports' }, node);
     const isEarly = binding.depth === this.depth && (node.start ?? 0) < binding.from;
     return isEarly ? this.#emitFailure({ kind: 'tooEarly', name }, node) : name;
   }
 
-  #unknownNameDiagnostic(name: string): DiagnosticWithoutLine {
-    const known = [...this.#scopes.flatMap((scope) => [...scope.keys()]).reverse(), ...ALLOWED_GLOBALS, 'null', 'true', 'false'];
-    const near = /^(?:min|max|floor|ceil|round|abs)$/.test(name) ? `Math.${name}` : findClosestSpelling(name, known);
-    return diagnoseForbiddenGlobal(name) ?? { kind: 'unknownName', name, near };
+  #unknownNameDiagnostic({ name, end }: Identifier): DiagnosticWithoutLine {
+    return diagnoseForbiddenGlobal(name) ?? diagnoseUnknownName(name, this.source.slice(end ?? 0, (end ?? 0) + 80), this.#scopes);
   }
 
   #isBuiltIn(name: string): boolean {
