@@ -17,6 +17,7 @@ import {
 } from './logView.ts';
 
 const NO_NODES: readonly NodeId[] = [];
+const NO_VOTES: readonly never[] = [];
 
 /**
  * One node's memory and disk as they were after its previous event. The checks compare the node with this record to find what
@@ -32,6 +33,8 @@ export class PreviousNodeState {
   votedFor: NodeId | null = null;
   /** The vote seen in memory during `currentTerm`, even if the node has cleared it since. */
   voteInTerm: NodeId | null = null;
+  /** The recent writes that paired a new term with the vote from an earlier one. Not reset by a crash. */
+  carriedVotes: readonly { readonly term: Term; readonly votedFor: NodeId }[] = NO_VOTES;
   role: Role = 'follower';
   commitIndex: LogIndex = 0;
   lastApplied: LogIndex = 0;

@@ -15,8 +15,9 @@ import type { InvariantName } from './invariants.ts';
 import { checkCommitRule, checkLeaderCompleteness, checkAllLeadersComplete } from './invariants/completeness.ts';
 import { checkConfigurations, markInitialConfigsChecked } from './invariants/configurations.ts';
 import {
-  recordDurableVote,
+  recordVoteOnDisk,
   checkLeaderWasElected,
+  checkOldVoteNotSaved,
   checkPreVoteRules,
   checkVoteNotChanged,
   checkMajorityBecomesLeader,
@@ -348,6 +349,7 @@ function checkMemory(
   const ballotChanged = node.currentTerm !== previous.currentTerm || node.votedFor !== previous.votedFor;
   if (isFirstStep(previous) || ballotChanged || node.role !== previous.role) {
     checkVoteNotChanged(context, at, previous, node, event);
+    if (event !== null && node.currentTerm > previous.currentTerm) checkOldVoteNotSaved(context, previous, node, event);
     if (ballotChanged && event !== null && !isFirstStep(previous)) checkPreVoteRules(context, previous, node, event);
     if (node.role !== previous.role || node.currentTerm !== previous.currentTerm) previous.match.fill(0);
     if (checkLeaderWasElected(context, previous, node)) checkLeaderCompleteness(context, node);
@@ -424,7 +426,7 @@ function checkDisk(context: InvariantCheckContext, at: number, previous: Previou
   const { disk, id } = observedNode;
   const { log } = disk;
   checkDiskMonotone(context, previous, id, disk);
-  if (disk.votedFor !== null) recordDurableVote(context, at, disk.currentTerm, disk.votedFor, 'disk');
+  recordVoteOnDisk(context, at, previous, disk);
   const old = {
     lastIndex: previous.diskLastIndex,
     lastTerm: previous.diskLastTerm,

@@ -7,6 +7,7 @@ import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { ExecutedLineAction, CodeTrace, Diagnostic } from '../trace/userCodeReport.ts';
 import type { EventId } from '../trace/ids.ts';
 import type { ClusterUserCode, Run } from '../trace/run.ts';
+import type { ViolationDetail } from '../trace/verdict.ts';
 import type { BlamedCode, DivergenceFromPaper, ComparedOutputField } from './fuzzTypes.ts';
 
 /** A failure of user code, and the means to try it again with other code. */
@@ -17,6 +18,8 @@ export interface FailureToLocate {
   readonly event: EventId;
   /** The event that violated an invariant, if a test ran on after it. */
   readonly violatedAt?: EventId | undefined;
+  /** The violation at `event`, if that is the failure. */
+  readonly violation?: ViolationDetail | undefined;
   /** The error that stopped a node, if that is the failure. */
   readonly slip: Diagnostic | null;
   /** Returns whether the failure disappears when `program` runs in place of `code`. Null if finding out would take too long. */

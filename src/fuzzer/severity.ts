@@ -21,6 +21,8 @@ export function isHarmlessViolation({ detail }: Violation): boolean {
   // A vote request promises nothing. If the candidate also becomes leader before its vote is saved, it can break Election Safety,
   // which is reported.
   if (detail.kind === 'voteNotDurable') return detail.isSaving === true;
+  // No other node has heard of that vote. After a crash it only keeps the node from voting for another candidate in that term.
+  if (detail.kind === 'savesOldVote') return true;
   // A leader that lowers a follower's matchIndex just asks again. A later term may be adopted at any time, and a second vote
   // would break One Vote. A candidate that ignores its win is like one that crashed; if it always does, the liveness check fails.
   return detail.kind === 'matchFell' || detail.kind === 'preVoteBinds' || detail.kind === 'wonAndDoesNotLead';

@@ -208,6 +208,7 @@ class CodeGrader {
       run,
       event,
       violatedAt: broke?.event,
+      violation: mismatch.kind === 'property' ? mismatch.violation.detail : undefined,
       slip,
       isFixedBy: status === 'failed' ? isFixedBy : null,
       isMinor,

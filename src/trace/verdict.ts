@@ -53,6 +53,8 @@ interface ElectionViolations {
   secondLeader: { readonly node: NodeId; readonly term: Term; readonly first: NodeId };
   wonAndDoesNotLead: { readonly node: NodeId; readonly term: Term; readonly voters: readonly NodeId[]; readonly config: Configuration };
   voteTakenBack: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId };
+  /** The node wrote `term` to disk together with its vote from `earlierTerm`, and changed that vote later in the same step. */
+  savesOldVote: { readonly node: NodeId; readonly term: Term; readonly votedFor: NodeId; readonly earlierTerm: Term };
   secondVote: {
     readonly node: NodeId;
     readonly term: Term;

@@ -4,7 +4,7 @@ import type { PreVoteReply, RequestVoteReply } from '../../raft/messages.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { WhereVoteWasSeen } from '../../trace/verdict.ts';
-import { lastEntryOf, lastIndexOf, type ObservedNodeMemory } from '../logView.ts';
+import { lastEntryOf, lastIndexOf, type ObservedDisk, type ObservedNodeMemory } from '../logView.ts';
 import { hasQuorum } from '../quorums.ts';
 import type { InvariantCheckContext, PreviousNodeState } from '../checkContext.ts';
 
@@ -82,6 +82,9 @@ function recordLeader(context: InvariantCheckContext, node: ObservedNodeMemory):
 //
 // Two ways of changing a vote can't produce a second leader, and some Raft implementations use them (`isVoteForElectedLeader` and
 // `isSelfVoteWithdrawn`). They are allowed in user code. The built-in Raft uses neither, so there they are reported.
+//
+// A node that saves its new term before it updates its vote puts a vote on disk that it never cast in that term. No other node has
+// heard of that vote, so it isn't binding, and is reported as `savesOldVote`.
 
 /**
  * Returns true if user code votes for the node that has already won the term. Such a vote elects nobody; the earlier vote stays
@@ -136,6 +139,31 @@ export function checkVoteNotChanged(
   reportSecondVote(context, node.id, term, before, vote, 'memory');
   // Record the later vote, so that one double vote is reported only once.
   if (bound !== undefined) votes?.set(term, vote);
+}
+
+/** Checks that a step which enters a new term doesn't first save that term with the old vote. Call it when the term has risen. */
+export function checkOldVoteNotSaved(
+  context: InvariantCheckContext,
+  previous: PreviousNodeState,
+  node: ObservedNodeMemory,
+  { persist }: TraceEvent,
+): void {
+  const { currentTerm: earlierTerm, votedFor } = previous;
+  if (votedFor === null) return;
+  const term = node.currentTerm;
+  const savedVotes = persist.flatMap(({ hardState }) => (hardState?.currentTerm === term ? [hardState.votedFor] : []));
+  if (savedVotes[0] !== votedFor || [...savedVotes, node.votedFor].every((vote) => vote === votedFor)) return;
+  // Only a few violations of a property are kept, so repeating this one could hide a real second vote.
+  if (context.previousStates.every(({ carriedVotes }) => carriedVotes.length === 0))
+    context.report('One Vote', { kind: 'savesOldVote', node: node.id, term, votedFor, earlierTerm }, [node.id], null);
+  previous.carriedVotes = [...previous.carriedVotes.filter((each) => each.term >= previous.diskTerm), { term, votedFor }];
+}
+
+/** Records the vote on a node's disk as binding, unless it was only carried over from an earlier term. */
+export function recordVoteOnDisk(context: InvariantCheckContext, at: number, previous: PreviousNodeState, disk: ObservedDisk): void {
+  const { currentTerm, votedFor } = disk;
+  if (votedFor === null || previous.carriedVotes.some((each) => each.term === currentTerm && each.votedFor === votedFor)) return;
+  recordDurableVote(context, at, currentTerm, votedFor, 'disk');
 }
 
 /**

@@ -19,7 +19,7 @@ import { programOfModule } from './repairableRaft.ts';
 import { type FaultyStep, RepairSearch } from './repairSearch.ts';
 import { SourceOrigin } from './sourceOrigin.ts';
 import type { SourceSection } from './sourceOutline.ts';
-import { findWrongWrite } from './wrongWrite.ts';
+import { findSaveOfNewTerm, findWrongWrite } from './wrongWrite.ts';
 
 /** Returns code and its program for the nodes that a failing run gives to the user. */
 type Variant = (code: ClusterUserCode) => readonly [ClusterUserCode, NodeProgram];
@@ -66,13 +66,20 @@ class MistakeLocator {
   }
 
   *locate(failure: FailureToLocate): Resumable<null, BlamedCode | null> {
-    const found = yield* this.#explain(failure);
+    const found = this.#findEarlySave(failure) ?? (yield* this.#explain(failure));
     if (found === null) return null;
     // A fix that wasn't tested may revert unrelated edits too, and would then seem to explain their failures.
     const isTested = failure.isFixedBy !== null && failure.isMinor !== true;
     if (isTested && found.fix !== undefined && !this.#proven.includes(found)) this.#proven.push(found);
     const section = this.#origin.outline.at(found.line);
     return { line: found.by === 'function' ? (section?.line ?? found.line) : found.line, by: found.by, function: section?.name ?? null };
+  }
+
+  /** A save of the old vote needs no experiment, because the violation says which call it was. */
+  #findEarlySave({ run, event, violation }: FailureToLocate): Explanation | null {
+    const trace = violation?.kind === 'savesOldVote' && event <= MAX_REPLAYED_EVENTS ? traceUserCodeAt(run, event) : null;
+    const line = trace && findSaveOfNewTerm(trace);
+    return line !== null && this.#isOwn(line) ? { line, by: 'trace' } : null;
   }
 
   *#explain({ run, event, slip, isFixedBy, isMinor = false, violatedAt = event }: FailureToLocate): Resumable<null, Explanation | null> {

@@ -39,3 +39,9 @@ export function findWrongWrite({ marks }: CodeTrace, faults: readonly StepFault[
   const writes = faults.map((fault) => marks.findLast((mark) => writesByFault[fault]?.(mark) === true && accepts(mark.line)));
   return writes.find((mark) => mark !== undefined)?.line ?? null;
 }
+
+/** Returns the line of the first `node.save()` after the step changed its term. Null if there is none. */
+export function findSaveOfNewTerm({ marks }: CodeTrace): number | null {
+  const changed = marks.findIndex(sets('currentTerm'));
+  return changed < 0 ? null : (marks.slice(changed).find(does('save'))?.line ?? null);
+}

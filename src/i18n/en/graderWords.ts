@@ -224,8 +224,9 @@ const mismatchSentences: {
   ],
 };
 
-function expectedProperty({ property }: Violation): RichText {
-  return say`${propertyWords(property).rule} (${property})`;
+function expectedProperty({ property, detail }: Violation): RichText {
+  const rule = detail.kind === 'savesOldVote' ? 'The vote on a node’s disk belongs to the term on its disk.' : propertyWords(property).rule;
+  return say`${rule} (${property})`;
 }
 
 function expectedOfFuzzRun(found: FailureKind): RichText {

@@ -24,6 +24,7 @@ export function violationTitle({ detail: of, property, nodes: [first = ''] }: Vi
     electedWithoutQuorum: say`${who} leads without a majority`,
     leadsWithoutOwnVote: say`${who} leads without its own vote`,
     wonAndDoesNotLead: say`${who} won an election and doesn’t lead`,
+    savesOldVote: say`${who} saved a new term with its old vote`,
     campaignsUnasked: say`${who} began an election without a majority of pre-votes`,
     preVoteBinds: say`A pre-vote changed ${who}’s term or vote`,
     commitsOfOldTerm: say`${who} committed an entry from an earlier term by counting its copies`,

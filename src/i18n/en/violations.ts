@@ -32,6 +32,8 @@ const sentences: SentenceBuildersByKind<ViolationDetail> = {
   wonAndDoesNotLead: (of) =>
     say`${node(of.node)} was given the votes of ${nodeCommaList(of.voters)} for ${term(of.term)}, a quorum of ${members(of.config)}, and doesn’t lead.`,
   voteTakenBack: (of) => say`${node(of.node)} voted for ${node(of.votedFor)} in ${term(of.term)} and has taken that back in the same term.`,
+  savesOldVote: (of) =>
+    say`${node(of.node)} saved ${term(of.term)} while votedFor still held its vote for ${node(of.votedFor)} from ${term(of.earlierTerm)}.`,
   secondVote: (of) =>
     say`${node(of.node)} voted for ${node(of.first)} in ${term(of.term)} and now, ${shown[of.shown]}, for ${node(of.second)} in the same term.`,
   campaignsUnasked: (of) =>

@@ -95,6 +95,10 @@ export const violationTruthChecks: { readonly [K in ViolationDetail['kind']]: (o
     !leads(run.now(node), term) && voters.every((id) => hasVoted(run, id, term, node)) && isQuorum(voters, config),
   voteTakenBack: ({ node, term, votedFor }, run) =>
     hasVoted(run, node, term, votedFor) && isSameJson([run.now(node).node?.currentTerm, run.now(node).node?.votedFor], [term, null]),
+  savesOldVote: ({ node, term, votedFor, earlierTerm }, run) =>
+    earlierTerm < term &&
+    hasVoted(run, node, earlierTerm, votedFor) &&
+    run.event?.persist.some(({ hardState }) => hardState?.currentTerm === term && hardState.votedFor === votedFor) === true,
   secondVote: ({ node, term, first, second, shown }, run) => {
     const { node: memory, disk } = run.now(node);
     const so = {
