@@ -83,6 +83,13 @@ interface CaseResult {
   readonly unjudged?: CaseResult | undefined;
   /** On a `broken` result: the reason for which the case would have been skipped otherwise. */
   readonly unfit?: TestFailureDetail | undefined;
+  /** On a `broken` result: the remark that it gets if the violation is blamed on another test. */
+  readonly remark?: TestFailureDetail | undefined;
+}
+
+/** Returns whether a case's deviation is one that only costs time or messages, so that a violation in its run has another cause. */
+function isOnlySlower({ is }: SpecTestCase, { mismatch, harm, isEarly }: TestFailureDetail): boolean {
+  return is === 'remark' && harm === 'differs' && isEarly !== true && ['timer', 'unsent', 'resent', 'vote', 'term'].includes(mismatch.kind);
 }
 
 function isHiddenFromTest({ mismatch }: TestFailureDetail): boolean {
@@ -117,20 +124,23 @@ function runCase(scene: SpecTestCase, subject: ProgramUnderTest): CaseResult | n
 function runCaseOnce(scene: SpecTestCase, subject: ProgramUnderTest, padding: number): CaseResult | null {
   const cluster = new SpecTestCluster(scene, subject, padding);
   let unfit: TestFailureDetail | undefined;
+  let remark: TestFailureDetail | undefined;
   try {
     cluster.boot();
     scene.play(cluster);
   } catch (ended) {
     if (!(ended instanceof TestEndedSignal)) throw ended;
     const { finding } = ended;
-    if (finding.mismatch.kind !== 'unfit')
+    if (isOnlySlower(scene, finding)) remark = finding;
+    else if (finding.mismatch.kind !== 'unfit')
       return { is: finding.isEarly === true ? 'early' : 'failed', finding: cluster.withWorstSeverity(finding) };
-    if (cluster.worstViolation === null || isHiddenFromTest(finding)) return { is: 'unfit', finding };
-    unfit = finding;
+    else if (cluster.worstViolation === null || isHiddenFromTest(finding)) return { is: 'unfit', finding };
+    else unfit = finding;
   }
   const broken = cluster.violationFinding();
-  if (broken !== null) return { is: 'broken', finding: broken, unfit };
-  return cluster.remark && { is: 'remark', finding: cluster.remark };
+  if (broken !== null) return { is: 'broken', finding: broken, unfit, remark };
+  const deviation = remark ?? cluster.remark;
+  return deviation && { is: 'remark', finding: deviation };
 }
 
 function passes(scene: SpecTestCase, subject: ProgramUnderTest): boolean {
@@ -287,6 +297,7 @@ function allowForPreparedDisk(scene: SpecTestCase, played: CaseResult, context: 
 function* runSpecTest(test: SpecTestId, context: SpecTestContext): Resumable<null, CaseResult | null> {
   let worst: CaseResult | null = null;
   let unjudged: CaseResult | undefined;
+  let remark: TestFailureDetail | undefined;
   for (const [scene, each] of specCasesByTest[test].entries()) {
     const seen = runWithFormatFallback(each, context);
     const played: CaseResult | null = seen && allowForPreparedDisk(each, seen, context);
@@ -294,11 +305,12 @@ function* runSpecTest(test: SpecTestId, context: SpecTestContext): Resumable<nul
     const skipped = skipFindingOf(played);
     if (skipped !== undefined) unjudged ??= { is: 'unfit', finding: { ...skipped, scene } };
     if (played?.is === 'unsure') unjudged ??= { is: 'unsure', finding: { ...played.finding, scene } };
+    if (played?.remark !== undefined) remark ??= { ...played.remark, scene };
     if (played === null || (worst !== null && resultKinds.indexOf(played.is) <= resultKinds.indexOf(worst.is))) continue;
     worst = { is: played.is, finding: { ...played.finding, scene } };
     if (worst.is === 'failed' || worst.finding.mismatch.kind === 'endless') break;
   }
-  return worst && { ...worst, unjudged };
+  return worst && { ...worst, unjudged, remark };
 }
 
 /**
@@ -377,6 +389,20 @@ function* waitsForOtherPart(played: Map<SpecTestId, CaseResult | null>, context:
   return false;
 }
 
+function resultsOfPart(played: Map<SpecTestId, CaseResult | null>, part: CoursePart): Map<SpecTestId, CaseResult | null> {
+  return new Map([...played].filter(([test]) => coursePartOfTest(test) === part));
+}
+
+/**
+ * Returns the result of a test whose run has a violation that is blamed on another test. The test doesn't pass if it would be
+ * blamed when its part is graded alone. Otherwise a part could pass or fail depending on which others are graded with it.
+ */
+function resultWithoutBlame(test: SpecTestId, broken: CaseResult, part: Map<SpecTestId, CaseResult | null>): CaseResult | null {
+  if (broken.unjudged !== undefined) return broken.unjudged;
+  if (findTestToBlame(part) === test) return broken;
+  return broken.remark === undefined ? null : { is: 'remark', finding: broken.remark };
+}
+
 /**
  * Runs the given tests of user code against statements of the Raft specification, and returns their verdicts. Yields after every
  * test case, so that the caller can pause or cancel.
@@ -386,7 +412,8 @@ export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestC
   const blamed = findTestToBlame(played);
   const isAnyBroken = blamed !== undefined || (yield* waitsForOtherPart(played, context));
   return [...played].map(([test, worst]): TestVerdict => {
-    const each = worst?.is === 'broken' && test !== blamed ? (worst.unjudged ?? null) : worst;
+    const part = resultsOfPart(played, coursePartOfTest(test));
+    const each = worst?.is === 'broken' && test !== blamed ? resultWithoutBlame(test, worst, part) : worst;
     if (each === null) return { test, status: 'passed', finding: null };
     const { is, finding } = each;
     if (is === 'failed' || test === blamed) return { test, status: 'failed', finding };

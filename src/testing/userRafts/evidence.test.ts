@@ -204,6 +204,8 @@ describe('a violation that is blamed on another test', () => {
 
   test('doesn’t skip a test that passes with a longer log', () => {
     const text = applySourceReplacements(legalRaftVariants['keeps eight entries behind its snapshot for slow peers'] ?? '', commitsAlone);
-    expect(resultOf('restartsFromSnapshot', text, 'on all nodes', ['minorityCommitsNothing'])).toBe('passed');
+    expect(resultOf('restartsFromSnapshot', text, 'on all nodes', ['minorityCommitsNothing', 'compacts'])).toBe('passed');
+    // Without `compacts`, it is the first test of its part to show the violation.
+    expect(resultOf('restartsFromSnapshot', text, 'on all nodes', ['minorityCommitsNothing'])).toBe('waiting property');
   });
 });
