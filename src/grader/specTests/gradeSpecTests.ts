@@ -417,9 +417,11 @@ export function* gradeSpecTests(tests: readonly SpecTestId[], context: SpecTestC
     if (each === null) return { test, status: 'passed', finding: null };
     const { is, finding } = each;
     if (is === 'failed' || test === blamed) return { test, status: 'failed', finding };
-    // A test that can only give remarks waits too, because its remark may be a side effect of the real failure.
-    const isOnlyRemark = isAnyBroken && specCasesByTest[test].every((scene) => scene.is === 'remark');
-    if (is === 'remark' && !isOnlyRemark) return { test, status: 'passed', finding };
+    // A test that can only give remarks waits if the failure shows in its own part, because its remark may be a side effect.
+    const isPartAffected =
+      isAnyBroken && [...part.values()].some((other) => other !== null && other.is !== 'remark' && other.is !== 'unfit');
+    const mayBeSideEffect = isPartAffected && specCasesByTest[test].every((scene) => scene.is === 'remark');
+    if (is === 'remark' && !mayBeSideEffect) return { test, status: 'passed', finding };
     // If nothing has failed, a test that can't complete its setup just doesn't suit this style of Raft.
     return { test, status: !isAnyBroken || (is === 'unfit' && blamed !== undefined) ? 'skipped' : 'waiting', finding };
   });

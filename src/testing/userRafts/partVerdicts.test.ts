@@ -37,6 +37,20 @@ describe('a violation that is blamed on another part', () => {
   });
 });
 
+describe('a test that can only give a remark', () => {
+  const verdictWith = (mistake: SourceReplacement): TestVerdict | undefined =>
+    judged(edited(keepsTimerOnVote, mistake), ['vote', 'repair']).find(({ test }) => test === 'voteRestartsTimer');
+
+  test('doesn’t wait for a failure in another part', () => {
+    const truncatesAlways: SourceReplacement = ['if (node.log[index]?.term !== entry.term) ', ''];
+    expect(verdictWith(truncatesAlways)).toMatchObject({ status: 'passed', finding: { mismatch: { kind: 'timer' } } });
+  });
+
+  test('waits for a failure in its own part, which may cause the remark', () => {
+    expect(verdictWith(['isFree && isUpToDate', 'isFree'])?.status).toBe('waiting');
+  });
+});
+
 onlyInFullTier(test.each(raftsWithCommonMistakes.filter((_, i) => i % 4 === 0)))(
   'the same tests pass part by part for a Raft that $does',
   { timeout: 120_000 },
