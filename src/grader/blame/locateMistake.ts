@@ -52,7 +52,12 @@ class MistakeLocator {
   readonly #isOwn = (line: number): boolean => !this.#origin.isGiven(line);
   /** The edits that cause a failure only together with others. Repairing one would only hide the mistake. */
   readonly #maybeLegal: DiffHunk[] = [];
-  readonly #mayRepair = (line: number): boolean => this.#isOwn(line) && !this.#maybeLegal.some(({ from, to }) => from < line && line <= to);
+  /** While set, only this function is repaired. */
+  #suspect: SourceSection | null = null;
+  readonly #mayRepair = (line: number): boolean =>
+    this.#isOwn(line) &&
+    (this.#suspect === null || this.#suspect === this.#origin.outline.at(line)) &&
+    !this.#maybeLegal.some(({ from, to }) => from < line && line <= to);
   readonly #proven: Explanation[] = [];
   /** The signatures of the faulty steps for which no repair was found. */
   readonly #unexplained = new Set<string>();
@@ -99,24 +104,33 @@ class MistakeLocator {
     const steps = this.#search.findFaultySteps(historiesOfRun(run, Math.min(event, MAX_REPLAYED_EVENTS)));
     const repaired = isFixed && (yield* this.#findRepair(this.#search, steps, isFixed));
     const found = repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(steps, isFixed)) ?? this.#findHandler(run, violatedAt);
-    return found === null || isFixed === null ? found : yield* this.#allowForVariation(found, isFixed, run, violatedAt);
+    return found === null || isFixed === null ? found : yield* this.#allowForVariation(found, steps, isFixed, run, violatedAt);
   }
 
   /**
-   * If the blamed function causes the failure only together with another, it may be a legal variation, so the result is a hint.
-   * It names the other function if that one ran last when things went wrong.
+   * Checks that the blamed function causes the failure by itself. If another one does, the repair only made up for that one's
+   * mistake. If it takes both, either may be a legal variation, so the result is a hint. It names the one that ran last when things
+   * went wrong.
    */
-  *#allowForVariation(found: Explanation, isFixed: FixTest, run: Run, event: EventId): Resumable<null, Explanation> {
+  *#allowForVariation(
+    found: Explanation,
+    steps: readonly FaultyStep[],
+    isFixed: FixTest,
+    run: Run,
+    event: EventId,
+  ): Resumable<null, Explanation> {
     const origin = this.#origin;
     // The declarations stay, because a variation may need its own fields.
     const changed = origin.changedSections().filter(({ name }) => name !== 'persistentState' && name !== 'volatileState');
     const blamed = changed.find((section) => section === origin.outline.at(found.line));
-    const alone = origin.withOriginal(...changed.filter((each) => each !== blamed));
-    if (blamed === undefined || changed.length < 2 || !isFixed(withText(alone))) return found;
+    const failsAlone = (section: SourceSection): boolean =>
+      !isFixed(withText(origin.withOriginal(...changed.filter((each) => each !== section))));
+    if (blamed === undefined || changed.length < 2 || failsAlone(blamed)) return found;
     const ranLines = (event > MAX_REPLAYED_EVENTS ? null : traceUserCodeAt(run, event))?.lines.map(({ line }) => line) ?? [];
     const other = yield* this.#findReplacement(ranLines, isFixed, blamed);
     const partner = changed.find(({ line }) => line === other?.line);
     if (other === null || partner === undefined) return found;
+    if (failsAlone(partner)) return (yield* this.#findRepairIn(partner, steps, isFixed)) ?? other;
     const lastRan = (section: SourceSection): number => ranLines.findLastIndex((line) => origin.outline.at(line) === section);
     if (lastRan(partner) > lastRan(blamed)) return other;
     return found.by === 'change' ? { ...found, by: 'trace' } : found;
@@ -175,6 +189,13 @@ class MistakeLocator {
       return written === null ? { line, by: 'gap', fix } : { line: written, by: 'unsaved', fix };
     }
     return null;
+  }
+
+  *#findRepairIn(section: SourceSection, steps: readonly FaultyStep[], isFixed: FixTest): Resumable<null, Explanation | null> {
+    this.#suspect = section;
+    const found = this.#search && (yield* this.#findRepair(this.#search, steps, isFixed));
+    this.#suspect = null;
+    return found;
   }
 
   #trace({ history, index, input }: FaultyStep): CodeTrace | null {

@@ -41,6 +41,32 @@ onlyInFullTier(
   ]),
 )('the mistake "%s" is located by the method "%s"', expectBlame);
 
+test.each([
+  ['resets the timer', 'node.resetElectionTimer();', 'gap'],
+  // The repair of onMessage leads to more votes without a reset, which count against it.
+  ['keeps the timer', '', 'function'],
+])('a vote that onMessage keeps is blamed there, and not on the user’s onRequestVote that %s', (_, reset, by) => {
+  const request = mistake('terms: keeps its vote');
+  const text = request.code.text.replace(
+    /(?<=function onRequestVote\(node, message\) \{)[^]*?(?=^\})/m,
+    `
+  const { from, term, lastLogIndex, lastLogTerm } = message;
+  const mine = node.log.at(-1).term;
+  let voteGranted = false;
+  if (term >= node.currentTerm && node.votedFor === null && (lastLogTerm > mine || (lastLogTerm === mine && lastLogIndex >= node.log.length - 1))) {
+    voteGranted = true;
+    node.votedFor = from;
+    ${reset}
+  }
+  node.send(from, { type: 'RequestVoteReply', term: node.currentTerm, voteGranted });
+`,
+  );
+  expect(firstFailureOf({ ...request, code: { ...request.code, text } })).toMatchObject({
+    test: 'newTermFreesVote',
+    finding: { blame: { by, function: 'onMessage' } },
+  });
+});
+
 onlyInFullTier(test)('an error thrown in provided code is blamed on the user’s line that caused it', () => {
   const request = mistake('back-up: backs up below the beginning');
   const given = /^function sendEntries[^]*?^\}/m;
