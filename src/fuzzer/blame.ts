@@ -16,10 +16,12 @@ export interface FailureToLocate {
   readonly run: Run;
   /** The event by which things have gone wrong. */
   readonly event: EventId;
-  /** The event that violated an invariant, if a test ran on after it. */
+  /** The event that shows the failure, if the run went on after it. */
   readonly violatedAt?: EventId | undefined;
   /** The violation at `event`, if that is the failure. */
   readonly violation?: ViolationDetail | undefined;
+  /** The event after which the cluster makes no progress, if that is the failure. */
+  readonly stalledSince?: EventId | null | undefined;
   /** The error that stopped a node, if that is the failure. */
   readonly slip: Diagnostic | null;
   /** Returns whether the failure disappears when `program` runs in place of `code`. Null if finding out would take too long. */

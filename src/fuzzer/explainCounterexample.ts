@@ -6,7 +6,6 @@
 import { assertDefined } from '../base/assert.ts';
 import type { Resumable } from '../base/resumable.ts';
 import { bugZoo } from '../bugs/zoo.ts';
-import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import { lastIndex, lastTerm } from '../raft/log.ts';
 import type { NodeId } from '../raft/types.ts';
 import { runToScenarioDocument } from '../scenarios/export/export.ts';
@@ -26,9 +25,12 @@ import type {
   ComparedOutputField,
 } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
+import { createFixTest } from './fixTest.ts';
+import { findMistake, findMistakeInUserRaft, happensAtOneEvent, isConservative } from './mistakeStep.ts';
 import { findProgressAssertions } from './progressAssertions.ts';
 import { playCounterexampleSteps, replayCounterexampleReturningRun } from './replayCounterexample.ts';
 import { createReproductionRun } from './shrink.ts';
+import { findStormRound, stallStartOf } from './stall.ts';
 import type { CheckedRun } from './checkedRun.ts';
 
 type NodeValues = Partial<Record<ComparedOutputField, DivergenceFromPaper['is']>>;
@@ -62,33 +64,54 @@ export function* explainCounterexample(
   const saved = { ...steps, property };
   const { code } = setup.cluster;
   yield null;
-  const isFixedBy = (other: ClusterUserCode, program: NodeProgram): boolean =>
-    replayCounterexampleReturningRun(saved, other, program).finding === null;
-  const slip = harm.kind === 'stopped' ? (harm.slip ?? null) : null;
-  const located = code === undefined || blameContext === undefined ? null : yield* blameContext.locate({ run, event, slip, isFixedBy });
+  const upTo = recorded.slice(0, event);
+  const stalledSince = stallStartOf(checkedRun);
+  const stormRound = harm.kind === 'storm' && checkedRun.runsUserCode ? findStormRound(upTo.map((each) => each.event)) : [];
+  let located: BlamedCode | null = null;
+  if (code !== undefined && blameContext !== undefined) {
+    const isFixedBy = checkedRun.runsUserCode ? yield* createFixTest(saved, code, harm, stalledSince) : null;
+    const slip = harm.kind === 'stopped' ? (harm.slip ?? null) : null;
+    located = yield* blameContext.locate({ run, event, violatedAt: stormRound[0]?.id, stalledSince, slip, isFixedBy });
+  }
   const ranThere = ({ event: { id } }: RecordedEvent): boolean =>
     blameContext?.trace(run, id)?.lines.some(({ line }) => line === located?.line) === true;
+  const ranBlamed = located === null ? null : ranThere;
   yield null;
-  const upTo = recorded.slice(0, event);
+  const isProven = located !== null && located.by !== 'trace' && located.by !== 'function';
+  const found = checkedRun.runsUserCode ? findMistakeInUserRaft(upTo, { failure: harm, stalledSince, ranBlamed, isProven }) : null;
+  // A violation that is usually harmless counts only if the run has been shrunk to the steps that the failure needs.
+  const milderFailure = ignoredFailures.find((each) => target.isFailure(each.harm) || setup.network.mode === 'manual')?.event;
   // A rule can also decide differently without any effect, so the decision nearest to the failure is the likeliest.
-  const suspected = divergentEvents.findLast((id) => id <= event) ?? ignoredFailures[0]?.event ?? 0;
-  const mistake = findMistake(upTo, harm, located === null ? null : ranThere) ?? upTo[suspected - 1] ?? null;
+  const suspected = (checkedRun.runsUserCode ? undefined : divergentEvents.findLast((id) => id <= event)) ?? milderFailure ?? 0;
+  const mistake = (checkedRun.runsUserCode ? found?.step : findMistake(upTo, harm, ranBlamed)) ?? upTo[suspected - 1] ?? null;
   const lineIn = ({ event: { id, command }, divergence, part }: Omit<CounterexampleKeyEvent, 'line'>): number | null => {
     if (code === undefined || blameContext === undefined) return null;
     if (divergence !== null && command?.type === 'restart') return located?.line ?? null;
     const trace = blameContext.trace(run, id);
     if (trace === null) return null;
-    if (part === 'mistake' && located !== null && trace.lines.some(({ line }) => line === located.line)) return located.line;
+    const showsBlame = part === 'mistake' || (part === 'repeats' && isProven);
+    if (showsBlame && located !== null && trace.lines.some(({ line }) => line === located.line)) return located.line;
+    if (part === 'repeats') return trace.marks[trace.decided ?? -1]?.line ?? findLineExplainingEvent(trace, null);
     return findLineExplainingEvent(trace, mistake?.divergence ?? null);
   };
-  const moments = keyMomentsOf(upTo, harm, mistake).map((moment) => ({ ...moment, line: lineIn(moment) }));
+  const keyEvents = [
+    ...keyMomentsOf(upTo, harm, mistake, found?.part ?? 'mistake'),
+    ...stormRound.filter((each) => each !== mistake?.event).map((each) => ({ event: each, part: 'repeats', divergence: null }) as const),
+  ].sort((a, b) => a.event.id - b.event.id);
+  const moments: CounterexampleKeyEvent[] = [];
+  for (const moment of keyEvents) {
+    // Each line takes a replay, which is long for a storm.
+    if (stalledSince !== null) yield null;
+    moments.push({ ...moment, line: lineIn(moment) });
+  }
   const similarBug = code && blameContext && mistake && steps.wait === null ? yield* findSimilarBug(setup, saved, harm, mistake) : null;
   const scenario =
     steps.wait === null
       ? { ...steps.scenario, cluster: setupToScenarioFields(setup).cluster }
       : runToScenarioDocument(captureRunForExport(simulation, null));
-  const failsByItself = harm.kind === 'violated' || harm.kind === 'stopped';
-  const assertions = failsByItself ? [] : steps.wait && (yield* findProgressAssertions(target, checkedRun, scenario, harm, steps.wait));
+  const assertions = happensAtOneEvent(harm)
+    ? []
+    : steps.wait && (yield* findProgressAssertions(target, checkedRun, scenario, harm, steps.wait));
   const blame = blameOf(located, moments, code?.rule);
   return { property, harm, run, event, time, scenario, assertions, kept: saved, moments, blame, similarBug };
 }
@@ -184,48 +207,11 @@ function stateLostInCrash(was: NodeValues, is: NodeValues): DivergenceFromPaper 
   return aspect === undefined ? null : { aspect, is: is[aspect] ?? null, paper: was[aspect] ?? null };
 }
 
-/**
- * Returns whether a divergence can only delay progress and not break safety: the node commits or applies later than the paper,
- * refuses something, or handles its timer differently.
- */
-function isConservative({ aspect, is, paper }: DivergenceFromPaper): boolean {
-  if (aspect === 'commitIndex' || aspect === 'lastApplied') return Number(is) < Number(paper);
-  return aspect === 'timer' || ((aspect === 'grants' || aspect === 'accepts') && is === false);
-}
-
-/** The maximum number of events that are searched for the blamed line. Tracing each one replays the run. */
-const MAX_TRACED_EVENTS = 8;
-
-/**
- * Returns the step to present as the mistake: the first one that diverges from the paper, preferring one in which the blamed line
- * ran. For a failure that happens at one event, conservative divergences count only if there are no others.
- */
-function findMistake(
-  recorded: readonly RecordedEvent[],
-  failure: FailureKind,
-  ranBlamed: ((recorded: RecordedEvent) => boolean) | null,
-): RecordedEvent | undefined {
-  const all = recorded.filter(({ divergence }) => divergence !== null);
-  const risky = all.filter(({ divergence }) => divergence !== null && !isConservative(divergence));
-  const likely = happensAtOneEvent(failure) && risky.length > 0 ? risky : all;
-  // A restart that loses state explains more than the missing disk write before it.
-  const restart = likely.find(({ event }) => event.command?.type === 'restart');
-  // Every node may write wrongly, but a write affects only the node's own disk.
-  const ownWrite = likely.findLast(
-    ({ event, divergence }) => divergence?.aspect === 'writes' && event.node === recorded.at(-1)?.event.node,
-  );
-  const first = likely[0]?.divergence?.aspect === 'writes' ? (ownWrite ?? likely[0]) : likely[0];
-  return restart ?? (ranBlamed === null ? undefined : likely.slice(0, MAX_TRACED_EVENTS).find(ranBlamed)) ?? first;
-}
-
-function happensAtOneEvent(failure: FailureKind): boolean {
-  return failure.kind === 'violated' || failure.kind === 'stopped';
-}
-
 function keyMomentsOf(
   recorded: readonly RecordedEvent[],
   failure: FailureKind,
   mistake: RecordedEvent | null,
+  partOfMistake: 'mistake' | 'deviation',
 ): Omit<CounterexampleKeyEvent, 'line'>[] {
   const end = happensAtOneEvent(failure) ? recorded.at(-1) : undefined;
   const first = mistake ?? end;
@@ -235,13 +221,13 @@ function keyMomentsOf(
   const parts = new Map<RecordedEvent | undefined, CounterexampleKeyEvent['part']>();
   parts.set(brokenPromise, (brokenPromise?.event.id ?? 0) < first.event.id ? 'before' : 'effect');
   parts.set(effect, 'effect').set(end, 'harm');
-  if (mistake !== null) parts.set(mistake, 'mistake');
+  if (mistake !== null) parts.set(mistake, partOfMistake);
   parts.delete(undefined);
   // Keep at most three moments. A lost vote only becomes visible in the node's next reply, so keep that and drop the failure,
   // which the title already describes.
   if (parts.size > 3) parts.delete(mistake?.divergence?.aspect === 'vote' ? end : effect);
   return [...parts]
-    .flatMap(([each, part]) => (each ? [{ event: each.event, part, divergence: part === 'mistake' ? each.divergence : null }] : []))
+    .flatMap(([each, part]) => (each ? [{ event: each.event, part, divergence: each === mistake ? each.divergence : null }] : []))
     .sort((a, b) => a.event.id - b.event.id);
 }
 

@@ -156,9 +156,10 @@ export interface CounterexampleKeyEvent {
   readonly event: TraceEvent;
   /**
    * The event's role. `mistake`: a node diverges from the paper. `before` and `effect`: an earlier or later event that makes the
-   * mistake matter. `harm`: the failure itself.
+   * mistake matter. `harm`: the failure itself. `deviation`: a node diverges from the paper, but nothing shows that this causes the
+   * failure. `repeats`: a delivery that recurs throughout a message storm.
    */
-  readonly part: 'before' | 'mistake' | 'effect' | 'harm';
+  readonly part: 'before' | 'mistake' | 'deviation' | 'repeats' | 'effect' | 'harm';
   readonly divergence: DivergenceFromPaper | null;
   /** The line of user code that made the decision in this event, from 1. Null if it is unknown. */
   readonly line: number | null;

@@ -17,6 +17,7 @@ import type { FailureKind, SavedCounterexample } from './fuzzTypes.ts';
 import { type FuzzTarget, createFuzzTarget } from './fuzzTarget.ts';
 import { isSameFailure, createReproductionRun } from './shrink.ts';
 import { checkLivenessGoal, playShrinkCandidate, type ShrinkCandidate } from './shrinkCandidate.ts';
+import { stallStartOf } from './stall.ts';
 import { CheckedRun, MAX_REPLAY_EVENTS } from './checkedRun.ts';
 
 /** The outcome of replaying a saved counterexample. */
@@ -32,17 +33,21 @@ export interface CounterexampleReplayResult {
   /** The event at which the replay failed, or its last event if it passed. */
   readonly event: EventId;
   readonly time: VirtualMs;
+  /** The event after which the cluster makes no progress, if that is the failure. */
+  readonly stalledSince: EventId | null;
 }
 
 /** Replays a saved counterexample with the user code `code`. Without `code`, uses the built-in Raft with the counterexample's own bugs. */
 export function replayCounterexample(saved: SavedCounterexample, code?: ClusterUserCode): CounterexampleReplayResult {
-  const { finding, simulation, isUndecided } = replayCounterexampleReturningRun(saved, code);
+  const replayed = replayCounterexampleReturningRun(saved, code);
+  const { finding, simulation, isUndecided } = replayed;
   return {
     harm: finding?.harm ?? null,
     isUndecided,
     run: simulation.toRun(),
     event: finding?.event ?? simulation.eventCount,
     time: finding?.time ?? simulation.now,
+    stalledSince: stallStartOf(replayed),
   };
 }
 
@@ -50,21 +55,26 @@ export function replayCounterexample(saved: SavedCounterexample, code?: ClusterU
  * Replays a saved counterexample like `replayCounterexample`, but returns the `CheckedRun` itself. If another property fails
  * first, replays once more to see whether the original one fails later. If `program` is given, it runs in place of `code`.
  */
-export function replayCounterexampleReturningRun(saved: SavedCounterexample, code?: ClusterUserCode, program?: NodeProgram): CheckedRun {
+export function replayCounterexampleReturningRun(
+  saved: SavedCounterexample,
+  code?: ClusterUserCode,
+  program?: NodeProgram,
+  afterEvent?: (event: EventId) => void,
+): CheckedRun {
   const { setup } = scenarioOf(saved.scenario);
   const target = createFuzzTarget({ setup, ...(code && { code }) });
   const cluster = { ...setup.cluster, ...(code && { code }) };
-  const replayWith = (isFailure: FuzzTarget['isFailure']): CheckedRun =>
-    playCounterexampleSteps(
-      saved,
-      new CheckedRun({ ...setup, cluster }, target.rules, [], {
-        isFailure,
-        skipNeedlessRepairs: true,
-        compareSteps: null,
-        program,
-        maxEvents: MAX_REPLAY_EVENTS,
-      }),
-    );
+  const replayWith = (isFailure: FuzzTarget['isFailure']): CheckedRun => {
+    const run = new CheckedRun({ ...setup, cluster }, target.rules, [], {
+      isFailure,
+      skipNeedlessRepairs: true,
+      compareSteps: null,
+      program,
+      maxEvents: MAX_REPLAY_EVENTS,
+    });
+    if (afterEvent !== undefined) run.simulation.onEvent(({ id }) => afterEvent(id));
+    return playCounterexampleSteps(saved, run);
+  };
   const first = replayWith(target.isFailure);
   if (first.finding === null || first.finding.property === saved.property || saved.wait !== null) return first;
   const same = replayWith((failure) => failure.kind === 'violated' && failure.violation.property === saved.property);

@@ -6,9 +6,10 @@
 import type { Resumable } from '../base/resumable.ts';
 import { createNodeProgram } from '../hosts/nodeProgram.ts';
 import type { FailureToLocate, LineBlameTools } from '../fuzzer/blame.ts';
+import { createFixTest } from '../fuzzer/fixTest.ts';
 import { runFuzzer } from '../fuzzer/fuzzer.ts';
 import { type BlamedCode, type FailureKind, type FuzzRunCounts, isFuzzPassConclusive } from '../fuzzer/fuzzTypes.ts';
-import { replayCounterexample, replayCounterexampleReturningRun } from '../fuzzer/replayCounterexample.ts';
+import { replayCounterexample } from '../fuzzer/replayCounterexample.ts';
 import type { ExternalProgramTraits } from '../userCode/execNode.ts';
 import { loadUserRaftCached } from '../userCode/raftModule.ts';
 import { checkUserCode } from '../userCode/userCodeProgram.ts';
@@ -179,11 +180,16 @@ class CodeGrader {
   }
 
   /** Adds the line to blame to a verdict, records the verdict, and yields it. `isFixedBy` repeats the test with other code. */
-  *#record(verdict: TestVerdict, isFixedBy: FailureToLocate['isFixedBy'] = null): Resumable<TestVerdict | null, void> {
+  *#record(
+    verdict: TestVerdict,
+    isFixedBy: FailureToLocate['isFixedBy'] = null,
+    stalledSince: EventId | null = null,
+  ): Resumable<TestVerdict | null, void> {
     // A harmless violation shows up in many runs, so only the first test reports it as a remark.
     const violationKind = verdict.status === 'passed' ? violationKindOf(verdict) : null;
     let finding = violationKind !== null && this.verdicts.some((each) => violationKindOf(each) === violationKind) ? null : verdict.finding;
-    if (finding !== null && finding.blame === undefined) finding = withBlame(finding, yield* this.#locate(verdict, finding, isFixedBy));
+    if (finding !== null && finding.blame === undefined)
+      finding = withBlame(finding, yield* this.#locate(verdict, finding, isFixedBy, stalledSince));
     const recorded = { ...verdict, finding };
     this.verdicts.push(recorded);
     yield recorded;
@@ -193,6 +199,7 @@ class CodeGrader {
     { test, status }: TestVerdict,
     { mismatch, run, event, broke }: TestFailureDetail,
     isFixedBy: FailureToLocate['isFixedBy'],
+    stalledSince: EventId | null,
   ): Resumable<null, BlamedCode | null> {
     if (this.#lens === undefined || status === 'waiting' || status === 'skipped') return null;
     // The fuzzer has already tried to locate its counterexample, and a limit of the lab is exceeded by the whole design.
@@ -209,6 +216,7 @@ class CodeGrader {
       event,
       violatedAt: broke?.event,
       violation: mismatch.kind === 'property' ? mismatch.violation.detail : undefined,
+      stalledSince,
       slip,
       isFixedBy: status === 'failed' ? isFixedBy : null,
       isMinor,
@@ -275,7 +283,7 @@ class CodeGrader {
         });
         continue;
       }
-      const { harm, isUndecided, run, event } = replayCounterexample(find, this.#code);
+      const { harm, isUndecided, run, event, stalledSince } = replayCounterexample(find, this.#code);
       const failedStep = harm === null ? this.#inspector.checkScenarioSteps?.(find.scenario, this.#code) : null;
       if (failedStep) {
         const { problem, ...place } = failedStep;
@@ -287,7 +295,8 @@ class CodeGrader {
         harm === null && isUndecided
           ? inconclusiveVerdict('kept', { runs: 1, incomplete: 1, unreproduced: 0 }, this.#code)
           : verdictOf('kept', harm && fuzzFinding(harm, run, event));
-      yield* this.#record({ ...verdict, name }, (code, program) => replayCounterexampleReturningRun(find, code, program).finding === null);
+      const isFixedBy = harm === null || this.#lens === undefined ? null : yield* createFixTest(find, this.#code, harm, stalledSince);
+      yield* this.#record({ ...verdict, name }, isFixedBy, stalledSince);
     }
   }
 

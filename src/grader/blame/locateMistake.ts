@@ -87,7 +87,8 @@ class MistakeLocator {
     return line !== null && this.#isOwn(line) ? { line, by: 'trace' } : null;
   }
 
-  *#explain({ run, event, slip, isFixedBy, isMinor = false, violatedAt = event }: FailureToLocate): Resumable<null, Explanation | null> {
+  *#explain(failure: FailureToLocate): Resumable<null, Explanation | null> {
+    const { run, event, slip, isFixedBy, isMinor = false, violatedAt = event, stalledSince } = failure;
     const thrownAt = slip?.line ?? null;
     const ownError: Explanation | null = thrownAt !== null && this.#isOwn(thrownAt) ? { line: thrownAt, by: 'change' } : null;
     // A missing value is often computed elsewhere. Any other error is a mistake in the line that throws it.
@@ -103,7 +104,9 @@ class MistakeLocator {
     this.#search ??= new RepairSearch(this.#code, this.#mayRepair);
     const steps = this.#search.findFaultySteps(historiesOfRun(run, Math.min(event, MAX_REPLAYED_EVENTS)));
     const repaired = isFixed && (yield* this.#findRepair(this.#search, steps, isFixed));
-    const found = repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(steps, isFixed)) ?? this.#findHandler(run, violatedAt);
+    // A long run has many harmless faults. One that stops before the cluster is stuck is no reason for a hint.
+    const suspects = steps.filter(({ lastSeen }) => lastSeen > (stalledSince ?? 0));
+    const found = repaired ?? edit ?? hintAtError ?? (yield* this.#findFunction(suspects, isFixed)) ?? this.#findHandler(run, violatedAt);
     return found === null || isFixed === null ? found : yield* this.#allowForVariation(found, steps, isFixed, run, violatedAt);
   }
 
@@ -125,11 +128,14 @@ class MistakeLocator {
     const blamed = changed.find((section) => section === origin.outline.at(found.line));
     const failsAlone = (section: SourceSection): boolean =>
       !isFixed(withText(origin.withOriginal(...changed.filter((each) => each !== section))));
+    yield null;
     if (blamed === undefined || changed.length < 2 || failsAlone(blamed)) return found;
+    yield null;
     const ranLines = (event > MAX_REPLAYED_EVENTS ? null : traceUserCodeAt(run, event))?.lines.map(({ line }) => line) ?? [];
     const other = yield* this.#findReplacement(ranLines, isFixed, blamed);
     const partner = changed.find(({ line }) => line === other?.line);
     if (other === null || partner === undefined) return found;
+    yield null;
     if (failsAlone(partner)) return (yield* this.#findRepairIn(partner, steps, isFixed)) ?? other;
     const lastRan = (section: SourceSection): number => ranLines.findLastIndex((line) => origin.outline.at(line) === section);
     if (lastRan(partner) > lastRan(blamed)) return other;
@@ -142,7 +148,9 @@ class MistakeLocator {
     const changes = diffWithClosest(text, this.#correctSources);
     const codeOf = (source: string): string => source.split('\n').map(codeOfLine).join('');
     const isCorrect = (source: string): boolean =>
-      isFixed === null ? this.#correctSources.map(codeOf).includes(codeOf(source)) : isFixed(withText(source));
+      isFixed === null
+        ? this.#correctSources.map(codeOf).includes(codeOf(source))
+        : codeOf(source) === codeOf(this.#origin.reference) || isFixed(withText(source));
     const edit = findFaultyEdit(text, changes, isCorrect, (change) => this.#origin.isEdit(change));
     if (edit === null) return null;
     const { from, to, original } = edit.change;

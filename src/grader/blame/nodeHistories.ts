@@ -18,14 +18,13 @@ import type { SpecTestId } from '../testList.ts';
 /** The life of one node's process, from its start until it crashes or the run ends. */
 export interface NodeHistory {
   readonly start: Readonly<RaftNode>;
-  /** `order` counts the steps of all nodes in the run. */
+  /** `order` is the step's event in a run, and 0 in a sample. */
   readonly steps: { readonly input: NodeInput; readonly order: number }[];
 }
 
 /** Wraps a program so that it appends the history of each node with user code to `histories`. A node stops after `maxSteps`. */
-function recordHistories(program: NodeProgram, histories: NodeHistory[], maxSteps = Infinity): NodeProgram {
+function recordHistories(program: NodeProgram, histories: NodeHistory[], maxSteps = Infinity, eventNow = (): EventId => 0): NodeProgram {
   const historyOf = new Map<RaftNode, NodeHistory>();
-  let order = 0;
   return {
     create(start) {
       const node = program.create(start);
@@ -38,7 +37,7 @@ function recordHistories(program: NodeProgram, histories: NodeHistory[], maxStep
     step(node, input) {
       const steps = historyOf.get(node)?.steps;
       if (steps?.length === maxSteps) throw new Error('The history is long enough.');
-      steps?.push({ input, order: (order += 1) });
+      steps?.push({ input, order: eventNow() });
       return program.step(node, input);
     },
   };
@@ -48,7 +47,7 @@ function recordHistories(program: NodeProgram, histories: NodeHistory[], maxStep
 export function historiesOfRun(run: Run, event: EventId): NodeHistory[] {
   const histories: NodeHistory[] = [];
   const simulation = Simulation.create(run, run.commands);
-  const host = new SameThreadHost(recordHistories(createNodeProgram(run.cluster), histories));
+  const host = new SameThreadHost(recordHistories(createNodeProgram(run.cluster), histories, Infinity, () => simulation.eventCount + 1));
   startNodes(simulation, host);
   try {
     runToEventCount(simulation, host, event);

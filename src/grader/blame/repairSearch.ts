@@ -49,6 +49,8 @@ export interface FaultyStep extends JudgedStep {
   readonly index: number;
   /** The kind of input and the faults. Steps with the same signature probably show the same mistake. */
   readonly signature: string;
+  /** The last event in which a step has this signature. */
+  readonly lastSeen: number;
 }
 
 /** A repair that removes a fault of one step. `left` counts the faults that the step still has. */
@@ -117,15 +119,18 @@ export class RepairSearch {
    */
   findFaultySteps(histories: readonly NodeHistory[]): FaultyStep[] {
     const seen = new Set<string>();
-    const steps = histories
+    const all = histories
       .map((history) => this.#judge(history))
       .flatMap((history) =>
         history.steps.flatMap((step, index) =>
           step.faults.length === 0 ? [] : [{ ...step, history, index, signature: signatureOf(step) }],
         ),
       )
-      .sort((a, b) => a.order - b.order)
-      .filter(({ signature }) => !seen.has(signature) && seen.add(signature));
+      .sort((a, b) => a.order - b.order);
+    const lastSeen = new Map(all.map(({ signature, order }) => [signature, order]));
+    const steps = all
+      .filter(({ signature }) => !seen.has(signature) && seen.add(signature))
+      .map((step) => ({ ...step, lastSeen: lastSeen.get(step.signature) ?? step.order }));
     if (steps.length === 0) return [];
     const tolerated = new Set(this.#sampled().flatMap((history) => (history.hasPassed ? history.steps.map(signatureOf) : [])));
     const isTolerated = ({ signature }: FaultyStep): boolean => tolerated.has(signature);

@@ -176,17 +176,19 @@ function correctRuleSuffix({ cluster }: FuzzCounterexample['run'], { aspect }: D
 /** Describes a key moment of a counterexample. The title says what happened, and the detail says why it matters. */
 function moment(
   { harm, run, event: last }: FuzzCounterexample,
-  { event, divergence }: CounterexampleKeyEvent,
+  { event, divergence, part }: CounterexampleKeyEvent,
 ): { readonly title: RichText; readonly detail: RichText } {
   const related = event.notes.filter(({ what }) => divergence && notesByDivergence[divergence.aspect]?.includes(what));
   // For a manually triggered step, describe what the node did instead of the command that triggered it.
   const note = mostImportantNote(related) ?? (event.kind === 'command' ? pickEventSummaryNote(event) : null);
   const title = say`${note === null ? describeEventBriefly(event) : describeNote(event, note).brief}.`;
+  const doubt = part === 'deviation' ? ' This may not be the cause.' : '';
   if (divergence !== null)
     return {
       title,
-      detail: say`${divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence)}${correctRuleSuffix(run, divergence)}`,
+      detail: say`${divergenceSentences[divergence.aspect](node(event.node ?? ''), divergence)}${correctRuleSuffix(run, divergence)}${doubt}`,
     };
+  if (part === 'repeats') return { title, detail: say`This happens again and again.` };
   return { title, detail: event.id === last ? describeFuzzFailure(harm) : [] };
 }
 
@@ -240,10 +242,14 @@ export const fuzzWords = {
     moments: 'How it happens',
     line: (line: number) => `Line ${line}`,
     /** Labels for the role of each key moment, shown beside the moments' numbers above the code. */
-    parts: { before: 'before', mistake: 'the mistake', effect: 'its effect', harm: 'the failure' } satisfies Record<
-      CounterexampleKeyEvent['part'],
-      string
-    >,
+    parts: {
+      before: 'before',
+      mistake: 'the mistake',
+      deviation: 'a deviation',
+      repeats: 'repeats',
+      effect: 'its effect',
+      harm: 'the failure',
+    } satisfies Record<CounterexampleKeyEvent['part'], string>,
     ran: 'The lines involved',
     alike: (bug: string) => `The known bug ${bug} fails in the same way.`,
     seenIn: (systems: string) => `Seen in ${systems}.`,
