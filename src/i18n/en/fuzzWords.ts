@@ -295,6 +295,8 @@ export const fuzzWords = {
     changed: 'The code has changed',
     checking: 'The steps haven’t run with your change yet.',
     fixed: 'Fixed',
+    passes: 'These steps pass now',
+    mayBeTiming: 'That isn’t proof of a fix: this run depends on timers, and your edit may only have changed its timing.',
     isFixed: (counterexample: FuzzCounterexample) =>
       `With your change, the same ${steps(counterexample)} ${counterexample.scenario.steps?.length === 1 ? 'passes' : 'pass'}.`,
     was: (title: string) => `Before the change: ${title}.`,

@@ -1,7 +1,7 @@
 /** DOM tests of the fuzzer's panel, and of the fuzzer that tests the editor's code in the background. */
 import { screen } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
-import { FAULT_CATEGORIES, type FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
+import { FAULT_CATEGORIES, type FuzzCounterexample, type FuzzProgress } from '../../fuzzer/fuzzTypes.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import { readRunLink } from '../../session/links/link.ts';
 import { TestsColumn } from '../../ui/features/editor/TaskColumn.tsx';
@@ -13,6 +13,8 @@ import { useEditorState } from '../../ui/state/editor/editorStore.ts';
 import { openEditor } from '../../ui/state/editor/openEditor.ts';
 import * as files from '../../ui/state/files.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
+import { RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from '../fuzz/storm.testkit.ts';
+import { onlyInFullTier } from '../sweep.ts';
 import { editCode, readCode } from './support/editor.ts';
 import { type FuzzJob, ONE_TEST_PASSES, runJob, standInForJobs } from './support/sandboxJobs.ts';
 import { openViewTab } from './support/singleView.tsx';
@@ -190,4 +192,38 @@ it('finds a mistake in the editor’s code in the background, keeps it as a test
   await click(/Regression tests/);
   await click('Remove this test');
   expect(regressionTests.at(-1)).toEqual([]);
+});
+
+/** Opens the editor with a Raft that has a message storm, and shows that storm as the background fuzzer's counterexample. */
+async function openStorm(): Promise<{ jobs: readonly FuzzJob[]; replaceCode: (text: string) => Promise<void> }> {
+  const jobs = standInForJobs({ judge: () => ONE_TEST_PASSES });
+  const { page, show } = await openViewTab();
+  await settleAfter(openEditor(page));
+  await show(<EditorWithFuzzer />);
+  const replaceCode = async (text: string): Promise<void> => {
+    await editCode(readCode(), text);
+    await drawFramesUntil(() => jobs.at(-1)?.input.target.code?.text === text);
+  };
+  await replaceCode(STORMY_RAFT);
+  await finish(latest(jobs), { ...clean, counterexample: findStorm() });
+  await click('Found in the background: No progress');
+  return { jobs, replaceCode };
+}
+
+function findStorm(run = 1): FuzzCounterexample {
+  const found = runJob('findAgain', { kept: STORM, origin: { run, events: 1 }, code: { text: STORMY_RAFT }, clean: null });
+  return found === null || found === 'unknown' ? expect.unreachable() : found;
+}
+
+onlyInFullTier(it)('doesn’t call a timed counterexample fixed just because its steps pass', async () => {
+  const { jobs, replaceCode } = await openStorm();
+  await replaceCode(RETIMED_STORMY_RAFT);
+  const column = screen.getByTestId('found');
+  expect(textsIn(column, 'h2')).toEqual(['These steps pass now']);
+  expect(column.textContent).toContain('may only have changed its timing');
+
+  // A counterexample need not have any key moments.
+  await finish(latest(jobs), { ...clean, counterexample: { ...findStorm(2), moments: [] } });
+  await click('Next failure: No progress');
+  expect(textsIn(column, 'h2')).toEqual(['The nodes exchange messages without end']);
 });

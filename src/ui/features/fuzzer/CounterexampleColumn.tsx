@@ -122,7 +122,7 @@ export function CounterexampleColumn() {
   const staged = useFuzzStore((state) => state.staged);
   const backgroundWords = words.background;
   // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
-  const isFixed = fixed !== null && (newest === null || staged?.counterexample.moments.length === 0);
+  const isFixed = fixed !== null && (newest === null || staged?.isOutdated === true);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
   const header = useRef<HTMLElement>(null);
   // The button that opened the column may be gone. The focus would then return to the editor, which doesn't scroll while it has it.
@@ -174,12 +174,19 @@ export function CounterexampleColumn() {
 
 function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCounterexample; isStale: boolean }) {
   const words = useFuzzerUiTexts();
+  // In a timed run, almost any change shifts the later events, so the steps may pass without ever reaching the failing situation.
+  const isTimed = counterexample.run.network.mode === 'timed';
   return (
     <>
-      <h2 className={styles.fixed}>
-        {!isStale && <Check size={18} aria-hidden />} {isStale ? words.background.changed : words.background.fixed}
-      </h2>
+      {isStale || isTimed ? (
+        <h2>{isStale ? words.background.changed : words.background.passes}</h2>
+      ) : (
+        <h2 className={styles.fixed}>
+          <Check size={18} aria-hidden /> {words.background.fixed}
+        </h2>
+      )}
       <p>{isStale ? words.background.checking : words.background.isFixed(counterexample)}</p>
+      {isTimed && !isStale && <p>{words.background.mayBeTiming}</p>}
       <p className={styles.harm}>{words.background.was(plainText(words.title(counterexample)))}</p>
       <div className={styles.after}>
         <SaveAsTestButton counterexample={counterexample} />

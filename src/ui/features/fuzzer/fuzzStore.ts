@@ -46,8 +46,11 @@ interface FuzzStoreState {
   readonly choice: FuzzFormValues | null;
   /** The fuzz test that the panel shows. Null while the panel shows its form. */
   readonly test: FuzzTestState | null;
-  /** The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones. */
-  readonly staged: { readonly counterexample: FuzzCounterexample; readonly usesPaperRules: boolean } | null;
+  /**
+   * The counterexample that is open on the stage, and whether its steps are shown with the paper's rules instead of the faulty ones.
+   * `isOutdated` is set while its steps no longer fail with the editor's code.
+   */
+  readonly staged: { readonly counterexample: FuzzCounterexample; readonly usesPaperRules: boolean; readonly isOutdated?: true } | null;
 }
 
 export const fuzzStore = createStore<FuzzStoreState>(() => ({ choice: null, test: null, staged: null }));
@@ -166,7 +169,9 @@ export function updateShownCounterexample(counterexample: FuzzCounterexample | n
   const { staged } = fuzzStore.getState();
   if (staged !== null)
     setStaged(
-      counterexample === null ? { ...staged, counterexample: { ...staged.counterexample, moments: [] } } : { ...staged, counterexample },
+      counterexample === null
+        ? { ...staged, counterexample: { ...staged.counterexample, moments: [] }, isOutdated: true }
+        : { counterexample, usesPaperRules: staged.usesPaperRules },
     );
 }
 
