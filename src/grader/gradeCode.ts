@@ -275,7 +275,7 @@ class CodeGrader {
   }
 
   *runRegressionTests({ kept = [] }: GradeRequest): Resumable<TestVerdict | null, void> {
-    for (const { name, find } of kept) {
+    for (const { name, find, cannotPass = false } of kept) {
       if (this.#inspector.traits?.opaqueMessages === true && readsMessages(find.scenario)) {
         yield* this.#record({
           ...skippedVerdict('kept', { kind: 'unfit', node: TESTED_NODE, reason: 'opaqueMessages' }, this.#code),
@@ -292,7 +292,7 @@ class CodeGrader {
         continue;
       }
       const verdict =
-        harm === null && isUndecided
+        harm === null && (isUndecided || cannotPass)
           ? inconclusiveVerdict('kept', { runs: 1, incomplete: 1, unreproduced: 0 }, this.#code)
           : verdictOf('kept', harm && fuzzFinding(harm, run, event));
       const isFixedBy = harm === null || this.#lens === undefined ? null : yield* createFixTest(find, this.#code, harm, stalledSince);

@@ -28,6 +28,8 @@ export interface GradeRequest {
 export interface RegressionTest {
   readonly name: string;
   readonly find: SavedCounterexample;
+  /** Set if a replay may not detect the failure. The test is then skipped unless it fails. */
+  readonly cannotPass?: true;
 }
 
 /** The result of one grader test. */

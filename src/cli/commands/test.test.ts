@@ -5,6 +5,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import * as grader from '../../grader/gradeCode.ts';
 import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
+import { STORM, STORMY_RAFT } from '../../testing/fuzz/storm.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';
@@ -100,6 +101,24 @@ test.each([
   const scenario = file('asserts.json', JSON.stringify({ version: 1, cluster: { nodes: ['S1', 'S2', 'S3'] }, steps }));
   const result = await run([file('whole.js', WHOLE_RAFT), '--stage', 'stand', '--regression', scenario]);
   expect([result.code, (result.out + result.err).replace(/\s+/g, ' ')]).toEqual([code, expect.stringContaining(text)]);
+});
+
+const STORM_DESCRIPTION = 'All faults have ended, but the nodes keep exchanging messages without a pause.';
+const REPLAY_ONLY = 'These steps replay the failure, but no assertion detects it. To check a fix, run the fuzzer again.';
+
+test.each(
+  sampleForTestTier(
+    [
+      ['a lack of progress', 'A majority commits nothing.', SNAPSHOT_RAFT_SOURCE, 0, /Regression tests: .*1 skipped.*has no assertion/],
+      ['a storm', STORM_DESCRIPTION, STORMY_RAFT, 1, /keep exchanging messages/],
+      ['a storm that is fixed', STORM_DESCRIPTION, SNAPSHOT_RAFT_SOURCE, 0, /Regression tests: 1 passes/],
+    ] as const,
+    1,
+  ),
+)('the fuzzer’s file for %s passes only if it was checked, although it has no assertion', async (_, failure, source, code, text) => {
+  const scenario = file('found.json', JSON.stringify({ ...STORM.scenario, description: `${failure} ${REPLAY_ONLY}` }));
+  const result = await run([file('found.js', source), '--stage', 'stand', '--regression', scenario]);
+  expect([result.code, (result.out + result.err).replace(/\s+/g, ' ')]).toEqual([code, expect.stringMatching(text)]);
 });
 
 test.each(

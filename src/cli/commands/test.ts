@@ -20,6 +20,7 @@ import { commaSeparatedParser, choiceParser } from '../parser/values.ts';
 import type { UserSourceFile } from '../reports/testReportPrinter.ts';
 import { SERVE_PAGE_OPTIONS, servePage, showFailedRun } from '../site/servePage.ts';
 import { WatchedFile } from '../site/siteServer.ts';
+import { regressionTestOf } from '../userCode/regressionFile.ts';
 import { expectsViolation } from '../userCode/checkScenarioSteps.ts';
 import { parseGradingSeed } from '../userCode/codeOptions.ts';
 import { testInChildProcess } from '../userCode/testInChildProcess.ts';
@@ -119,9 +120,12 @@ function testSettings(
     kept: regression.map(readRegressionTest),
     ...(stage.length > 0 && { stages: stage.flat() }),
   };
-  for (const { name, find } of selection.kept)
+  for (const { name, find, cannotPass } of selection.kept) {
     if (expectsViolation(find.scenario))
       context.printError(`note: ${displayFileName(name)} expects a violation, so its assertions aren’t checked.`);
+    if (cannotPass)
+      context.printError(`note: ${displayFileName(name)} has no assertion for its failure, so it is skipped unless it fails.`);
+  }
   return {
     selection,
     nodes: amongOurs ? [TESTED_NODE] : undefined,
@@ -156,7 +160,7 @@ function readRegressionTest(name: string): RegressionTest {
   const text = readSource(name);
   try {
     decodeScenario(text);
-    return { name: basename(name), find: { property: '', scenario: JSON.parse(text) as ScenarioDocument, wait: null } };
+    return regressionTestOf(basename(name), JSON.parse(text) as ScenarioDocument);
   } catch (error) {
     if (!(error instanceof ScenarioError || error instanceof SyntaxError)) throw error;
     throw new UsageError(`${displayFileName(name)} isn’t a scenario: ${errorMessage(error)}`);

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { checkScenarioSteps } from '../../cli/userCode/checkScenarioSteps.ts';
+import { regressionTestOf } from '../../cli/userCode/regressionFile.ts';
 import { runFuzzer } from '../../fuzzer/fuzzer.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
@@ -59,6 +60,9 @@ it.each(
 onlyInFullTier(it)('an export that can’t detect its failure says so', () => {
   const { scenario, test } = exportsOf(STORM);
   for (const text of [scenario.description, test]) expect(text).toContain('no assertion detects it');
+  const kept = [regressionTestOf('found.json', scenario)];
+  const statusWith = (code: { text: string }) => runToCompletion(gradeUserCode({ code, stages: [], kept })).verdicts[0]?.status;
+  expect([statusWith(codeThat(STORM)), statusWith({ text: WHOLE_RAFT })]).toEqual(['failed', 'passed']);
 });
 
 onlyInFullTier(it)('a lab test that isn’t run after a message storm doesn’t report the other test’s run', () => {
