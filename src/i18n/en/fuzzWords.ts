@@ -299,6 +299,9 @@ export const fuzzWords = {
     mayBeTiming: 'That isn’t proof of a fix: this run depends on timers, and your edit may only have changed its timing.',
     isFixed: (counterexample: FuzzCounterexample) =>
       `With your change, the same ${steps(counterexample)} ${counterexample.scenario.steps?.length === 1 ? 'passes' : 'pass'}.`,
+    harmless: (property: string) =>
+      `${property} is violated in this run, but in a way that endangers no data and no election, so it isn’t a failure.`,
+    otherRunFails: (property: string) => `The run on the stage differs from the one that was checked, and it violates ${property}.`,
     was: (title: string) => `Before the change: ${title}.`,
     next: (counterexample: FuzzCounterexample) => `Next failure: ${label(counterexample)}`,
     better: (counterexample: FuzzCounterexample) => `Show a better example: ${steps(counterexample)}`,

@@ -12,6 +12,7 @@ import { FuzzPanel } from '../../ui/features/fuzzer/FuzzPanel.tsx';
 import { useEditorState } from '../../ui/state/editor/editorStore.ts';
 import { openEditor } from '../../ui/state/editor/openEditor.ts';
 import * as files from '../../ui/state/files.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from '../fuzz/storm.testkit.ts';
 import { onlyInFullTier } from '../sweep.ts';
@@ -226,4 +227,12 @@ onlyInFullTier(it)('doesn’t call a timed counterexample fixed just because its
   await finish(latest(jobs), { ...clean, counterexample: { ...findStorm(2), moments: [] } });
   await click('Next failure: No progress');
   expect(textsIn(column, 'h2')).toEqual(['The nodes exchange messages without end']);
+});
+
+onlyInFullTier(it)('explains a harmless violation on the stage beside steps that pass', async () => {
+  const { replaceCode } = await openStorm();
+  await replaceCode(SNAPSHOT_RAFT_SOURCE);
+  expect(screen.getByTestId('found').textContent).not.toContain('violated');
+  await replaceCode(SNAPSHOT_RAFT_SOURCE.replace('function sendEntries(node, peer) {\n', '$&  node.matchIndex[peer] = 0;\n'));
+  expect(screen.getByTestId('found').textContent).toMatch(/steps pass\..*Monotone State is violated in this run, but .* isn’t a failure/);
 });

@@ -6,6 +6,7 @@ import { Check, CircleAlert, X } from 'lucide-react';
 import { Fragment, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { type FuzzCounterexample, markOfBlame } from '../../../fuzzer/fuzzTypes.ts';
+import { isAllowedByPaper, isHarmlessViolation } from '../../../fuzzer/severity.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import type { CatalogueChunkWords } from '../../../i18n/catalogue.ts';
 import { plainText } from '../../../i18n/text.ts';
@@ -154,6 +155,7 @@ export function CounterexampleColumn() {
               {(isStale || stillFails) && <p className={styles.still}>{isStale ? backgroundWords.checking : backgroundWords.still}</p>}
             </>
           )}
+          {!isFixed && !isStale && <StageViolationNote isFixed={false} />}
         </header>
         {counterexample !== null && <CounterexampleDetails counterexample={counterexample} />}
         {newest !== null && newest !== counterexample && (
@@ -188,11 +190,26 @@ function FixedNotice({ counterexample, isStale }: { counterexample: FuzzCountere
       <p>{isStale ? words.background.checking : words.background.isFixed(counterexample)}</p>
       {isTimed && !isStale && <p>{words.background.mayBeTiming}</p>}
       <p className={styles.harm}>{words.background.was(plainText(words.title(counterexample)))}</p>
+      {!isStale && <StageViolationNote isFixed />}
       <div className={styles.after}>
         <SaveAsTestButton counterexample={counterexample} />
       </div>
     </>
   );
+}
+
+/** Explains a violation that the stage shows in red, but that the fuzzer's verdict beside it doesn't count. */
+function StageViolationNote({ isFixed }: { isFixed: boolean }) {
+  const words = useFuzzerUiTexts().background;
+  const isStaged = useFuzzStore(({ staged }) => staged !== null);
+  const sentence = useClusterState(({ frame }) => {
+    const violations = frame.invariants.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event);
+    const failure = violations.find((each) => !isAllowedByPaper(each) && !isHarmlessViolation(each));
+    if (isFixed && failure !== undefined) return words.otherRunFails(failure.property);
+    const [first] = violations;
+    return first === undefined || first === failure ? null : words.harmless(first.property);
+  });
+  return isStaged && sentence !== null && <p className={styles.harm}>{sentence}</p>;
 }
 
 function CounterexampleDetails({ counterexample }: { counterexample: FuzzCounterexample }) {
