@@ -58,11 +58,15 @@ const OPTIONS = {
     help: `Inject only these faults, separated by commas: ${FAULT_CATEGORIES.join(', ')}; or none`,
   },
   ...SEED_OPTIONS,
-  runs: { value: 'N', parse: integerParser(1), help: 'Give up a seed after N runs' },
+  runs: {
+    value: 'N',
+    parse: integerParser(1),
+    help: 'Give up a seed if its first N runs pass. After a failure, more runs look for a better example',
+  },
   events: {
     value: 'N',
     parse: integerParser(1),
-    help: `Give up a seed after N events. Default: ${formatWithCommas(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
+    help: `Give up a seed if nothing fails in N events. Default: ${formatWithCommas(DEFAULT_FUZZ_EVENT_BUDGET)}, under a minute`,
   },
   as: {
     value: 'FORMAT',
@@ -132,11 +136,13 @@ function huntSeeds(
   const isZoo = target.code === undefined && target.setup === undefined && target.bugs?.length !== 0;
   const totals = { runs: 0, events: 0, incomplete: 0, unreproduced: 0 };
   for (const seed of seedsIn(seeds)) {
-    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, createLineBlameContext()), terminal, (progress) =>
-      progressLine(seed, progress),
-    );
+    let firstFailedRun: number | undefined;
+    const { counterexample, ...done } = runWithProgress(runFuzzer(target, seed, budget, createLineBlameContext()), terminal, (progress) => {
+      firstFailedRun ??= progress.counterexample?.origin.run;
+      return progressLine(seed, progress);
+    });
     if (counterexample !== null) {
-      const report = counterexampleLines(counterexample, seed);
+      const report = counterexampleLines(counterexample, seed, firstFailedRun ?? counterexample.origin.run);
       if (terminal.isInteractive && as === undefined && !json) {
         const hint = `To watch it, add "> found.json" to this command, and then run: ${LAUNCH_COMMAND} found.json`;
         print(joinLines([formatPassFailLine('failed', report[0] ?? '', style), ...report.slice(1), '', style.dim(hint)]));
@@ -165,7 +171,7 @@ function progressLine(seed: number, { phase, runs, events }: FuzzProgress): stri
   return `Seed ${seed}, ${activity}: run ${formatWithCommas(runs)}, ${formatWithCommas(events)} ${pluralize(events, 'event', 'events')}`;
 }
 
-function counterexampleLines(counterexample: FuzzCounterexample, seed: number): string[] {
+function counterexampleLines(counterexample: FuzzCounterexample, seed: number, firstFailedRun: number): string[] {
   const { origin, scenario } = counterexample;
   const blame = fuzzWords.blame(counterexample);
   const source = counterexample.blame && counterexample.run.cluster.code?.text.split('\n')[counterexample.blame.line - 1];
@@ -182,6 +188,9 @@ function counterexampleLines(counterexample: FuzzCounterexample, seed: number): 
     ...(moments.length === 0 ? [] : ['Key moments:']),
     ...moments,
     `Seed ${seed}. Found in random run ${formatWithCommas(origin.run)}, after ${countWithNoun(origin.events, 'event')}, and shrunk to ${countWithNoun(scenario.steps?.length ?? 0, 'step')}.`,
+    ...(firstFailedRun === origin.run
+      ? []
+      : [`Run ${formatWithCommas(firstFailedRun)} was the first to fail. The search then went on for a shorter or more severe failure.`]),
   ];
   return lines.map((line) => escapeAndTruncate(line, 600));
 }

@@ -192,6 +192,12 @@ describe('the hunt command', () => {
     expect(readRunLink(out.trim()).run.setup.cluster.code?.text).toBe(text);
   });
 
+  onlyInFullTier(it)('explains a counterexample from a run beyond --runs', async () => {
+    const { said } = await call('half-is-enough', '--runs', '2');
+    const [, shown, first] = /Found in random run ([\d,]+),.*\nRun (\d+) was the first to fail\. The search then went on/.exec(said) ?? [];
+    expect([Number(first) <= 2, Number(shown?.replace(',', '')) > 2]).toEqual([true, true]);
+  });
+
   it('exits with 0 for the built-in Raft, and runs only its shard’s seeds', async () => {
     const { code, out, said } = await call('--core', '--seeds', '1..4', '--shard', '2/2', '--runs', '5');
     expect([code, out, said.match(/^seed \d/gm)]).toEqual([0, '', ['seed 1', 'seed 3']]);
