@@ -10,6 +10,24 @@ test.use({ everything: true });
 test.describe('a new visitor', () => {
   test.use({ everything: false });
 
+  test('the status of a syntax error can be read in full beside a task', { tag: '@full' }, async ({ page }) => {
+    const desk = await EditorPageObject.prepare(page);
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto('./#write=vote');
+    await desk.retype('export function onRequestVote(', 'export function onRequestVote((');
+    await expect(desk.whoRuns).toHaveText(editorWords.who.lastWhole);
+    await expect(desk.whoRuns).toBeVisible();
+    for (const width of [1440, 1024, 1152, 1200, 1280, 1366, 1920]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect
+        .poll(
+          () => desk.whoRuns.evaluate((text) => [text.scrollWidth - text.clientWidth, text.scrollHeight - text.clientHeight]),
+          `${width}`,
+        )
+        .toEqual([0, 0]);
+    }
+  });
+
   test('changes one line, sees the rule and the tests that this breaks, and gets the edit back after a reset', async ({ page }) => {
     const desk = await EditorPageObject.open(page);
     await desk.toFirstLeader();

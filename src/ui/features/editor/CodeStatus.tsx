@@ -151,7 +151,7 @@ export function RunningCodeStatus() {
   return (
     <p className={styles.who} title={description}>
       {!busy && !refused && stopped.length === 0 && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}
-      <span className={isRed ? `${styles.bad} clip` : 'clip'} data-testid="who-runs">
+      <span className={isRed ? styles.bad : undefined} data-testid="who-runs">
         {description}
       </span>
       {problem !== null && (
