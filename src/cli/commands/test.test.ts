@@ -5,7 +5,7 @@ import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import * as grader from '../../grader/gradeCode.ts';
 import { UNTRACKED_ALLOCATION_SOURCE } from '../../userCode/code.testkit.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
-import { STORM, STORMY_RAFT } from '../../testing/fuzz/storm.testkit.ts';
+import { STORM, STORMY_RAFT } from '../../grader/storm.testkit.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { readRunLink } from '../../session/links/link.ts';

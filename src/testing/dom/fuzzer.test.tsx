@@ -14,7 +14,7 @@ import { openEditor } from '../../ui/state/editor/openEditor.ts';
 import * as files from '../../ui/state/files.ts';
 import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
-import { RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from '../fuzz/storm.testkit.ts';
+import { RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from '../../grader/storm.testkit.ts';
 import { onlyInFullTier } from '../sweep.ts';
 import { editCode, readCode } from './support/editor.ts';
 import { type FuzzJob, ONE_TEST_PASSES, runJob, standInForJobs } from './support/sandboxJobs.ts';

@@ -10,7 +10,7 @@ import { allowUserCode } from '../../hosts/nodeProgram.ts';
 import { createUserCodeProgram } from '../../userCode/userCodeProgram.ts';
 import { onlyInFullTier } from '../sweep.ts';
 import { editBuiltInRaft, type SourceReplacement } from '../userRafts/sourceEdits.ts';
-import { KEEPS_TIMER_ON_VOTE, RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from './storm.testkit.ts';
+import { KEEPS_TIMER_ON_VOTE, RETIMED_STORMY_RAFT, STORM, STORMY_RAFT } from '../../grader/storm.testkit.ts';
 
 allowUserCode(createUserCodeProgram);
 

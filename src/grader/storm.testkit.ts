@@ -1,17 +1,13 @@
 /** A message storm that only one timing of its steps produces, in a Raft that also has a harmless deviation. */
-import type { SavedCounterexample } from '../../fuzzer/fuzzTypes.ts';
-import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
-import { applySourceReplacements, type SourceReplacement } from '../userRafts/sourceEdits.ts';
+import type { SavedCounterexample } from '../fuzzer/fuzzTypes.ts';
+import { SNAPSHOT_RAFT_SOURCE } from '../userCode/sources/variants.ts';
 
-export const KEEPS_TIMER_ON_VOTE: SourceReplacement = [
-  '    node.votedFor = from;\n    node.resetElectionTimer();\n',
-  '    node.votedFor = from;\n',
-];
-const REFUSES_BELOW_SNAPSHOT: SourceReplacement = ['!isInSnapshot && entryAt', 'isInSnapshot || entryAt'];
+/** An edit of a reference Raft that the spec tests only remark on. */
+export const KEEPS_TIMER_ON_VOTE = ['    node.votedFor = from;\n    node.resetElectionTimer();\n', '    node.votedFor = from;\n'] as const;
 
-export const STORMY_RAFT = applySourceReplacements(SNAPSHOT_RAFT_SOURCE, KEEPS_TIMER_ON_VOTE, REFUSES_BELOW_SNAPSHOT);
-/** It still has the mistake, but its elections go differently. */
-export const RETIMED_STORMY_RAFT = applySourceReplacements(SNAPSHOT_RAFT_SOURCE, REFUSES_BELOW_SNAPSHOT);
+/** It refuses entries that start inside its snapshot, like `STORMY_RAFT`, but its elections go differently. */
+export const RETIMED_STORMY_RAFT = SNAPSHOT_RAFT_SOURCE.replace('!isInSnapshot && entryAt', 'isInSnapshot || entryAt');
+export const STORMY_RAFT = RETIMED_STORMY_RAFT.replace(...KEEPS_TIMER_ON_VOTE);
 
 /** S2 wins the second election. S3 takes a snapshot of entries whose acknowledgements were lost, and then refuses them for ever. */
 export const STORM: SavedCounterexample = {
