@@ -87,7 +87,7 @@ it('counts two votes in a lecture, which the speaker notes follow and control', 
     'S3 leads, because S2 heard it first.',
     expect.stringMatching(/^S2 votes for the first request/),
     expect.stringMatching(/^S2 has voted for S3/),
-    '4 of 7 got it right.',
+    '4 of 7 got it right. In the vote before, 2 of 17 did.',
   ]);
   await clickIn(notes, 'Back');
   expect(hands()).toEqual(['', '3', '4', '']);
