@@ -22,6 +22,7 @@ export function isHarmlessViolation({ detail }: Violation): boolean {
   // which is reported.
   if (detail.kind === 'voteNotDurable') return detail.isSaving === true;
   // No other node has heard of that vote. After a crash it only keeps the node from voting for another candidate in that term.
+  // A spec test checks that the node doesn't repeat the vote for a shorter log.
   if (detail.kind === 'savesOldVote') return true;
   // A leader that lowers a follower's matchIndex just asks again. A later term may be adopted at any time, and a second vote
   // would break One Vote. A candidate that ignores its win is like one that crashed; if it always does, the liveness check fails.

@@ -327,6 +327,10 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
     voterLogCase([1, 1], [1, 1, 1], false),
     voterLogCase([], [1], false),
     voterLogCase(repeatLogTerm(9, 1), repeatLogTerm(10, 1), false),
+    defineSpecTestCase(
+      { size: 5, logs: [[], [1], [1]], votes: { S1: 'S1', S2: 'S1', S3: 'S3', S4: 'S3', S5: 'S3' } },
+      expectOldVoteNotRepeated,
+    ),
   ],
   laterTermWins: [
     voterLogCase([1, 2], [1, 1, 1], true),
@@ -390,6 +394,29 @@ function expectRepeatedVote(c: SpecTestCluster): void {
   c.release(again);
   c.deliverInFlight();
   if (!c.isLeader('S1')) c.failWithMismatch({ kind: 'vote', node: TESTED_NODE, candidate: 'S1', wanted: true, logs: null });
+}
+
+/**
+ * Crashes S2 after it has saved S1's new term together with its old vote for S1, if it ever does. Code that grants a repeated request
+ * without comparing logs then votes for a shorter log, as in hashicorp/raft #661. Either of the two is safe by itself.
+ */
+function expectOldVoteNotRepeated(c: SpecTestCluster): void {
+  c.tryStartElection('S1');
+  if (c.node('S1').role !== 'candidate' || !c.tryCommand({ type: 'nodeDisk', node: TESTED_NODE, mode: 'manual' })) return;
+  c.connectOnly('S1', TESTED_NODE, 'S4');
+  const again = c.holdBack('copies', 'S1', TESTED_NODE, () => undefined);
+  c.deliverInFlight();
+  c.tryCommand({ type: 'write', node: TESTED_NODE });
+  c.wait(0);
+  const { currentTerm, votedFor } = c.observe(TESTED_NODE).disk;
+  const isStillWriting = c.simulation.checkCommand({ type: 'write', node: TESTED_NODE }) === null;
+  if (!isStillWriting || currentTerm !== c.node('S1').currentTerm || votedFor !== 'S1' || c.node(TESTED_NODE).votedFor === 'S1') return;
+  c.restart(TESTED_NODE);
+  c.tryCommand({ type: 'nodeDisk', node: TESTED_NODE, mode: 'timed' });
+  c.release(again);
+  c.deliverInFlight(2);
+  const logs = { candidate: { index: 0, term: 0 }, voter: { index: 1, term: 1 } };
+  if (c.isLeader('S1')) c.failWithMismatch({ kind: 'vote', node: TESTED_NODE, candidate: 'S1', wanted: false, logs });
 }
 
 function expectRefusalKeepsTimer(c: SpecTestCluster): void {

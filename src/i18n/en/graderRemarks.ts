@@ -26,7 +26,7 @@ export function explainToleratedDeviation(test: GraderTestId, mismatch: TestExpe
   const { detail } = mismatch.violation;
   if (detail.kind === 'matchFell') return forgetsMatch(detail.peer);
   if (detail.kind === 'savesOldVote')
-    return `A crash right after that save leaves ${detail.node} with a vote that it never sent, which costs at most one more election. Save once, after setting both.`;
+    return `A crash right after that save leaves ${detail.node} with a vote that it never sent, which costs at most one more election, as long as it compares logs for a repeated request too. Save once, after setting both.`;
   const isEarlyRequest = detail.kind === 'voteNotDurable';
   return isEarlyRequest ? 'This is safe as long as the node doesn’t become leader before its vote is on disk.' : 'No data depends on this.';
 }

@@ -49,6 +49,14 @@ test('a candidate that saves only before it votes fails, but not for voting twic
   expect(verdicts.map(said).join()).not.toContain('twice');
 });
 
+test('granting a repeated request without comparing logs fails only together with the early save', () => {
+  const shortcut: SourceReplacement = ['isFree && isUpToDate;', '(node.votedFor === from || (isFree && isUpToDate));'];
+  const failuresOf = (text: string): TestVerdict[] =>
+    runToCompletion(gradeUserCode({ code: { text }, quick: true, stages: ['vote'] })).verdicts.filter(({ status }) => status !== 'passed');
+  expect([edited(shortcut), edited(asFollower)].flatMap(failuresOf)).toEqual([]);
+  expect(failuresOf(edited(shortcut, asFollower))).toMatchObject([{ test: 'shorterLogGetsNone', finding: { mismatch: { kind: 'vote' } } }]);
+});
+
 test('saving the cleared vote before the new term is unsafe', { timeout: 120_000 }, () => {
   const text = edited([
     '  node.currentTerm = term;\n  node.votedFor = null;\n',

@@ -92,6 +92,9 @@ export const electionTestWords: SpecTestWordsOfParts<'stand' | 'vote'> = {
     'With equal last terms, a shorter log gets no vote.',
     'The entries that it lacks may be committed, and as leader it could delete them.',
     '',
+    '',
+    '',
+    'S2 voted for S1 in term 1. S1 asks in term 2, and S2 crashes after saving that term, before it saves its cleared vote. S1 asks again.',
   ],
   laterTermWins: [
     'A later last term beats a longer log.',
