@@ -312,3 +312,9 @@ describe('the text of a leader change report', () => {
     expect(importSamples('incidents/etcd-hiccups/n1.log').why[0]?.remarks).toEqual(containing({ kind: 'noSlowSync' }));
   });
 });
+
+it('negates a cause that was ruled out in its own sentence, which the stage shows without a heading', () => {
+  const { changes } = assertDefined(importSamples('etcd-text/n1.log', 'etcd-text/n2.log', 'etcd-text/n3.log').why[0], 'a report');
+  const openings = changes.flatMap(({ wasnt }) => wasnt.map((each) => words.statement(each).split('.')[0]));
+  expect(new Set(openings)).toEqual(new Set(['Not the network', 'Not a failure']));
+});
