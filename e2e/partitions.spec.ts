@@ -222,5 +222,5 @@ test('a slide and an embed say that a write was lost, as the page does', { tag: 
   await expect(slide.getByRole('heading')).toHaveText('x = lost is gone.');
   await expect(slide.getByRole('paragraph').last()).toContainText(`${next} leads`);
   await page.goto(`./?embed=1${link.slice(link.indexOf('#'))}`);
-  await expect(page.getByRole('heading', { level: 2 })).toHaveText(`x = lost is gone. The network has healed. ${next} leads term 2.`);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText(`x = lost is gone. ${next} leads term 2.`);
 });

@@ -15,7 +15,8 @@ import { useStandaloneNarration } from './StandaloneHeadline.tsx';
 
 /** Renders the headline that the page has while it plays, without the hints on operating a run that has no clock. */
 function Headline() {
-  const { title, paragraphs, facts } = useStandaloneNarration({ asIfPlaying: true });
+  const { title, paragraphs, cluster } = useStandaloneNarration({ asIfPlaying: true });
+  const { facts } = cluster;
   const words = useWords();
   const [detail = []] = paragraphs;
   const isHint = facts.kind === 'quiet' && facts.detail.kind === 'manual' && plainText(detail) === plainText(words.headline(facts).detail);

@@ -12,11 +12,13 @@ import { useNarration } from './freePlay/Narration.tsx';
 import styles from './StandaloneHeadline.module.css';
 
 /** In free play, returns what has become of the user's latest action. After a violation, or in a story, returns the cluster's state. */
-export function useStandaloneNarration({ asIfPlaying = false } = {}): NarrationText & Pick<ReturnType<typeof useClusterHeadline>, 'facts'> {
+export function useStandaloneNarration({ asIfPlaying = false } = {}): NarrationText & {
+  readonly cluster: ReturnType<typeof useClusterHeadline>;
+} {
   const cluster = useClusterHeadline({ asIfPlaying, standsAlone: true });
   const narration = useNarration(cluster);
   const isNarrated = useClusterState((state) => isFreePlayRun(state) && latestViolation(state.frame) === null);
-  return { ...(isNarrated ? narration : { title: cluster.title, paragraphs: [cluster.detail], status: null }), facts: cluster.facts };
+  return { ...(isNarrated ? narration : { title: cluster.title, paragraphs: [cluster.detail], status: null }), cluster };
 }
 
 /** A title taller than this many px has wrapped to a second line. */
@@ -25,7 +27,8 @@ const LINE_PX = 36;
 /** Renders a title and one paragraph in a box of fixed height, and announces changes to screen readers. */
 export function StandaloneHeadline() {
   const narration = useStandaloneNarration();
-  const title = [...narration.title, ...(narration.status?.title ?? [])];
+  // The status may begin with the result of a fault, which leaves no line for the paragraph on a phone.
+  const title = [...narration.title, ...(narration.status === null ? [] : narration.cluster.title)];
   const [detail = []] = narration.paragraphs;
   const titleText = title.map(({ text }) => plainText(text)).join(' ');
   const fullText = `${titleText} ${plainText(detail)}`;
