@@ -9,7 +9,7 @@ import { PATH_MAX } from './expectation.ts';
 
 export interface ExpectationMistake {
   readonly path: string;
-  readonly mistake: 'impossibleCommand' | 'otherType' | 'roundOutsideRepeat' | 'neverWritten';
+  readonly mistake: 'impossibleCommand' | 'otherType' | 'roundOutsideRepeat' | 'notWritten';
 }
 
 export function* findExpectationMistakes({ partial, node, everyNode }: Expectation, state: ScenarioState): Generator<ExpectationMistake> {

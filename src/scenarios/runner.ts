@@ -25,7 +25,7 @@ import {
   unrolled,
   type UntilAction,
 } from './decodedScenario.ts';
-import { type AbsenceCheck, findAbsenceChecks, findWritten } from './unwrittenValues.ts';
+import { type AbsenceCheck, createWriteLookup, findAbsenceChecks } from './unwrittenValues.ts';
 import { type ExpectationMismatch, findVacuousExpectations } from './expectation.ts';
 import { type ExpectationMistake, findExpectationMistakes } from './expectationMistakes.ts';
 import { type NodeNames, resolveStep } from './nodeReferences.ts';
@@ -157,7 +157,7 @@ class ScenarioExecution {
   /** The paths of the assertions inside a `repeat` that have failed. Each is reported once. */
   readonly #failedPaths = new Set<string>();
   readonly #unchecked = new Map<string, VacuousExpectation>();
-  readonly #absenceChecks = new Map<string, AbsenceCheck & { readonly step: number }>();
+  readonly #absenceChecks = new Map<string, AbsenceCheck & { readonly step: number; readonly commandsDone: number }>();
   readonly #expectedViolations = new Set<string>();
   #expectsUndecided = false;
 
@@ -207,7 +207,7 @@ class ScenarioExecution {
         : toProblem(checkExpectation(step, simulation, stateNow()));
     for (const each of findVacuousParts(step, stateNow())) this.#unchecked.set(`${number} ${each.path}`, { step: number, ...each });
     for (const each of findAbsenceChecks(step))
-      this.#absenceChecks.set(`${number} ${each.path} ${each.subject}`, { step: number, ...each });
+      this.#absenceChecks.set(`${number} ${each.path} ${each.subject}`, { ...each, step: number, commandsDone: simulation.commandsDone });
     if (Array.isArray(step.partial['refusals'])) this.#skipped.clear();
     if (step.partial['linearizable'] === null) this.#expectsUndecided = true;
     if (problem === null) for (const property of step.violated ?? []) this.#expectedViolations.add(property);
@@ -222,8 +222,7 @@ class ScenarioExecution {
     });
     const expectedViolations = [...this.#expectedViolations];
     const run = this.#world.simulation.toRun();
-    // After a failed step, the writes of later steps are missing from the run.
-    if (this.#reports.every(({ kind }) => kind !== 'failed')) this.#noteUnwritten(run);
+    if (this.#absenceChecks.size > 0) this.#noteUnwritten(run);
     return {
       reports,
       state,
@@ -237,11 +236,11 @@ class ScenarioExecution {
   }
 
   #noteUnwritten(run: Run): void {
-    const written = this.#absenceChecks.size === 0 ? null : findWritten(run);
-    if (written === null) return;
+    const isWritten = createWriteLookup(run);
     const explained = new Set([...this.#unchecked.values()].map(({ step }) => step));
-    for (const { step, path, subject } of this.#absenceChecks.values())
-      if (!written.has(subject) && !explained.has(step)) this.#unchecked.set(`${step} ${path}`, { step, path, mistake: 'neverWritten' });
+    for (const { step, path, subject, commandsDone } of this.#absenceChecks.values())
+      if (!isWritten(subject, commandsDone) && !explained.has(step))
+        this.#unchecked.set(`${step} ${path}`, { step, path, mistake: 'notWritten' });
   }
 }
 

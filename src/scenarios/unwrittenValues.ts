@@ -1,5 +1,5 @@
-// Finds assertions that a write or a key is absent, in a run that never writes it. They pass whatever the nodes do, and are usually
-// left behind when a step's key or value is edited.
+// Finds assertions that a write or a key is absent, before anything has written it. They pass whatever the nodes do, and are usually
+// left behind when a step is edited or moved.
 
 import { escapeAndTruncate } from '../base/escapeText.ts';
 import type { Run } from '../trace/run.ts';
@@ -13,7 +13,7 @@ const OPERATIONS = ['set', 'append', 'cas', 'delete'];
 /** A part of an expectation that requires something to be absent. */
 export interface AbsenceCheck {
   readonly path: string;
-  /** Identifies the command or the key, in the form that `findWritten` returns. */
+  /** Identifies the command or the key, in the form that `createWriteLookup` takes. */
   readonly subject: string;
 }
 
@@ -24,13 +24,21 @@ export function findAbsenceChecks({ partial, node, everyNode }: Expectation): Ab
   );
 }
 
-/** Returns the commands and keys that the run writes or starts with. Null if it has an automatic client, which may write anything. */
-export function findWritten({ cluster, commands }: Pick<Run, 'cluster' | 'commands'>): ReadonlySet<string> | null {
-  if (commands.some(({ command }) => command.type === 'startClient')) return null;
-  const prepared = cluster.nodes.flatMap(({ log }) => log.map(({ command }) => command));
-  const proposed = commands.flatMap(({ command }) => (command.type === 'propose' ? [command.command] : []));
-  const operations = [...prepared, ...proposed].flatMap(literalOperationsOf);
-  return new Set(operations.flatMap((operation) => [JSON.stringify(operation), JSON.stringify([operation[1]].flat()[0])]));
+/**
+ * Returns a function that says whether a subject may have been written after the run's first `count` commands. An automatic client
+ * may write anything.
+ */
+export function createWriteLookup({ cluster, commands }: Run): (subject: string, count: number) => boolean {
+  const writtenAfter = new Map<string, number>();
+  const add = (command: unknown, count: number): void => {
+    for (const operation of literalOperationsOf(command))
+      for (const subject of [JSON.stringify(operation), JSON.stringify([operation[1]].flat()[0])])
+        if (!writtenAfter.has(subject)) writtenAfter.set(subject, count);
+  };
+  for (const { log } of cluster.nodes) for (const { command } of log) add(command, 0);
+  for (const [i, { command }] of commands.entries()) if (command.type === 'propose') add(command.command, i + 1);
+  const firstClient = commands.findIndex(({ command }) => command.type === 'startClient');
+  return (subject, count) => (firstClient >= 0 && firstClient < count) || (writtenAfter.get(subject) ?? Infinity) <= count;
 }
 
 function absenceChecksOfNode(expected: Json | undefined, path: string): AbsenceCheck[] {

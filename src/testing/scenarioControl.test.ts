@@ -79,7 +79,8 @@ describe('without node ids', () => {
   });
 
   it('an expectation that checks nothing is pointed out', () => {
-    expect(play([{ expect: isGone }, { expect: { everyNode: {} } }, ...lostWrite]).unchecked).toEqual([{ step: 2, path: '' }]);
+    const { unchecked } = play([...lostWrite, { expect: isGone }, { expect: { everyNode: {} } }]);
+    expect(unchecked).toEqual([{ step: lostWrite.length + 2, path: '' }]);
   });
 });
 
@@ -256,9 +257,9 @@ describe('an expectation that passes by mistake', () => {
     [{ state: { l: { not: { oneOf: ['a', 'b'] } } } }, 'another type'],
     [{ state: { 'k{i}': { absent: true } } }, 'outside any repeat'],
     [lacks({ set: ['x', '{i}'] }), 'outside any repeat'],
-    [lacks({ set: ['x', 'other'] }), 'log: nothing in this run writes this'],
-    [lacks({ delete: 'x' }), 'log: nothing in this run writes this'],
-    [{ state: { y: { absent: true } } }, 'state.y: nothing in this run writes this'],
+    [lacks({ set: ['x', 'other'] }), 'log: no earlier step writes this'],
+    [lacks({ delete: 'x' }), 'log: no earlier step writes this'],
+    [{ state: { y: { absent: true } } }, 'state.y: no earlier step writes this'],
   ])('gets one note: %j', (part, note) => {
     for (const step of [
       { expect: { nodes: { S1: part } } },
@@ -273,10 +274,10 @@ describe('an expectation that passes by mistake', () => {
     expect(after({ expect: { requests: { last: { result: { not: '1' } } } } }).unchecked).toMatchObject([{ mistake: 'otherType' }]);
   });
 
-  it('gets no note about a write that comes later, or that an automatic client may make', () => {
+  it('gets a note only before the write, or before an automatic client that may make it', () => {
     const isAbsent = { expect: { everyNode: { ...lacks({ set: ['y', '2'] }), state: { y: { absent: true } } } } };
-    expect(after(isAbsent, { propose: { to: 'S1', set: ['y', '2'] } }).unchecked).toEqual([]);
-    expect(after(isAbsent, { startClient: { client: 'c1' } }).unchecked).toEqual([]);
+    for (const writes of [{ propose: { to: 'S1', set: ['y', '2'] } }, { startClient: { client: 'c1' } }])
+      expect([after(isAbsent, writes), after(writes, isAbsent)].map(({ unchecked }) => unchecked.length)).toEqual([2, 0]);
   });
 
   it('isn’t confused with one that could fail', () => {
@@ -286,6 +287,6 @@ describe('an expectation that passes by mistake', () => {
       { log: { last: { not: 7 } }, leader: { not: null } },
       { state: { x: { not: '2' }, l: { not: { contains: 'b' } }, 'k{i}': { not: { contains: 'a' } } } },
     ].map((everyNode) => ({ expect: { everyNode } }));
-    expect(after({ repeat: 2, steps }, { propose: { to: 'S1', cas: ['x', null, '1'] } }).lines).toEqual([]);
+    expect(after({ propose: { to: 'S2', cas: ['x', null, '1'] } }, { repeat: 2, steps }).lines).toEqual([]);
   });
 });

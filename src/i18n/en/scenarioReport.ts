@@ -53,7 +53,7 @@ const EXPECTATION_MISTAKES = {
   otherType:
     '"not" holds only because the value has another type. A text is compared whole, and "contains", "last" and "length" need a list',
   roundOutsideRepeat: '{i} is outside any repeat, so it isn’t replaced',
-  neverWritten: 'nothing in this run writes this, so it is always absent',
+  notWritten: 'no earlier step writes this, so it is always absent',
 };
 
 /** Formats the warning for a part of an expectation that checks nothing. */

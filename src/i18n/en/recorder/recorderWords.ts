@@ -42,8 +42,8 @@ export const recorderWords = {
   statuses: { passes: 'passes', fails: 'fails', done: 'done', noEffect: 'no effect', notReached: 'not reached' },
   problem: describeProblem,
   vacuous: (part: VacuousPart) =>
-    part.mistake === 'neverWritten'
-      ? 'Nothing in this run writes that, so it is always absent. Has a key or a value changed in another step?'
+    part.mistake === 'notWritten'
+      ? 'No earlier step writes that, so it is always absent. Was the write edited or moved?'
       : `${describeVacuousPart(part, 'This step')}.`,
   nodeLabel: labelDifference,
   obstacle: describeObstacle,

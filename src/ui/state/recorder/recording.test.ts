@@ -272,7 +272,7 @@ describe('recording', () => {
     expect(verdict()).toBe('The assertion passes in this run.');
     await editRecording(page, (document) => spliceSteps(document, 0, 1, [write('plum')]), 0);
     expect(verdict()).toBe('The assertion passes in this run, but step 2 has a check that can’t fail.');
-    expect(words.vacuous(assertDefined(results().steps[1]?.vacuous, 'the note'))).toMatch(/^Nothing in this run writes that/);
+    expect(words.vacuous(assertDefined(results().steps[1]?.vacuous, 'the note'))).toMatch(/^No earlier step writes that/);
   });
 
   it('refuses to move a step before the one that names its node, without a step number', async () => {
