@@ -203,9 +203,9 @@ export class RaftCluster {
     if (nodes.length === 0) warnOfCall('cutOff', 'was given no node, so it cuts nothing.');
     const others = Object.keys((await this.now()).nodes).filter((node) => !nodes.includes(node));
     const rejoining = this.#cutOffNodes.filter((node) => !nodes.includes(node));
+    const now = await this.partition(nodes, others);
     if (rejoining.length > 0)
       warnOfCall('cutOff', `reconnects ${rejoining.join(', ')}. To keep the earlier cut, use partition(). To end it, call heal() first.`);
-    const now = await this.partition(nodes, others);
     this.#cutOffNodes = nodes;
     return now;
   }
