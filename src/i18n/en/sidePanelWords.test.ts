@@ -8,8 +8,8 @@ it('the key-value panel’s summary says whether nodes agree, lag or have diverg
   expect(said({ kind: 'wrong', nodes: ['S2', 'S3'] })).toMatchInlineSnapshot(
     `"S2 and S3 applied as many entries, but their data differs: State Machine Safety is broken"`,
   );
-  expect(said({ kind: 'agree', all: true })).toMatchInlineSnapshot(`"the same on all nodes"`);
-  expect(said({ kind: 'agree', all: false })).toMatchInlineSnapshot(`"the same on nodes that are up"`);
+  expect(said({ kind: 'agree', all: true })).toMatchInlineSnapshot(`"same on all nodes"`);
+  expect(said({ kind: 'agree', all: false })).toMatchInlineSnapshot(`"same on nodes that are up"`);
   expect(said({ kind: 'nothing' })).toBe('');
 });
 

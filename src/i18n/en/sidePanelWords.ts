@@ -36,7 +36,7 @@ function summary(fact: KeyValueAgreement): RichText {
     case 'behind':
       return say`${nodes(fact.nodes)} ${pluralize(fact.nodes.length, 'is', 'are')} behind`;
     case 'agree':
-      return [fact.all ? 'the same on all nodes' : 'the same on nodes that are up'];
+      return [fact.all ? 'same on all nodes' : 'same on nodes that are up'];
   }
 }
 
