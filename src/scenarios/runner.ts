@@ -235,6 +235,7 @@ class ScenarioExecution {
     };
   }
 
+  /** Adds a note for each absence that no write precedes, unless its step already has a note about another mistake. */
   #noteUnwritten(run: Run): void {
     const isWritten = createWriteLookup(run);
     const explained = new Set([...this.#unchecked.values()].map(({ step }) => step));

@@ -1,5 +1,5 @@
-// Finds assertions that a write or a key is absent, before anything has written it. They pass whatever the nodes do, and are usually
-// left behind when a step is edited or moved.
+// Finds assertions that a write or a key is absent, before anything has written it. They fail only if a node invents data, and are
+// usually left behind when a step is edited or moved.
 
 import { escapeAndTruncate } from '../base/escapeText.ts';
 import type { Run } from '../trace/run.ts';
@@ -13,7 +13,7 @@ const OPERATIONS = ['set', 'append', 'cas', 'delete'];
 /** A part of an expectation that requires something to be absent. */
 export interface AbsenceCheck {
   readonly path: string;
-  /** Identifies the command or the key, in the form that `createWriteLookup` takes. */
+  /** What has to be absent, as JSON text: a key such as `"x"`, or an operation such as `["set",["x","1"]]`. */
   readonly subject: string;
 }
 
@@ -25,8 +25,8 @@ export function findAbsenceChecks({ partial, node, everyNode }: Expectation): Ab
 }
 
 /**
- * Returns a function that says whether a subject may have been written after the run's first `count` commands. An automatic client
- * may write anything.
+ * Returns a function that says whether a prepared log or the run's first `count` commands may have written an `AbsenceCheck`'s
+ * subject. An automatic client may write anything.
  */
 export function createWriteLookup({ cluster, commands }: Run): (subject: string, count: number) => boolean {
   const writtenAfter = new Map<string, number>();

@@ -27,7 +27,7 @@ const LINE_PX = 36;
 /** Renders a title and one paragraph in a box of fixed height, and announces changes to screen readers. */
 export function StandaloneHeadline() {
   const narration = useStandaloneNarration();
-  // The status may begin with the result of a fault, which leaves no line for the paragraph on a phone.
+  // Append the cluster's title rather than the longer `status.title`, which would leave no line for the paragraph on a phone.
   const title = [...narration.title, ...(narration.status === null ? [] : narration.cluster.title)];
   const [detail = []] = narration.paragraphs;
   const titleText = title.map(({ text }) => plainText(text)).join(' ');
