@@ -168,8 +168,11 @@ test(
     await expect(held).toContainText(/except for lines 1, \d+ and \d+/);
     await expect(held).toContainText('Ann’s Raft');
     await held.getByRole('button', { name: 'Run it', exact: true }).click();
+    // The editor shows Bob's own code until the shared run has opened.
+    const goToMyRaft = bob.page.getByRole('button', { name: 'Go to my Raft' });
+    await expect(goToMyRaft).toBeVisible();
     await bob.change('Ann’s Raft', 'Ann’s changed Raft');
-    await bob.page.getByRole('button', { name: 'Go to my Raft' }).click();
+    await goToMyRaft.click();
     await expect(bob.page.getByRole('button', { name: 'my-raft.js' })).toBeVisible();
     expect(await bob.downloadSource()).toBe(WHOLE_RAFT.replace('A whole Raft', 'Bob’s Raft'));
     await bob.page.close();
