@@ -5,6 +5,7 @@
 import type { BrowserContext, BrowserContextOptions } from 'playwright/test';
 import { test as packageTest } from '../../src/cli/playwright/playwright.ts';
 import { showEverything } from '../../src/cli/playwright/showEverything.ts';
+import { slowDownWorkers } from './slowWorkers.ts';
 import { keepTapsSeparate } from './taps.ts';
 import { WarmContext } from './warmContext.ts';
 
@@ -34,6 +35,11 @@ const baseTest = packageTest.extend<CombinedOptions>({});
 
 export const test = baseTest.extend<PageOptions, WorkerFixtures>({
   playgroundAddress: [`http://127.0.0.1:${process.env['SITE_PORT'] ?? '0'}/`, { scope: 'worker' }],
+  browser: async ({ browser }, use) => {
+    const delayMs = Number(process.env['SLOW_WORKERS'] ?? 0);
+    if (delayMs > 0) slowDownWorkers(browser, delayMs);
+    await use(browser);
+  },
   everything: [false, { option: true }],
   fresh: [false, { option: true }],
   warmContexts: [({}, use) => use(new Map()), { scope: 'worker' }],

@@ -1,0 +1,62 @@
+/**
+ * Makes the page's workers answer late, as on a busy machine. A test that acts before the page has finished its previous action then
+ * fails every time, instead of once in many runs.
+ */
+import type { Browser } from 'playwright/test';
+
+/** Delays the replies of workers by `delayMs`, in every context that `browser` opens from now on. */
+export function slowDownWorkers(browser: Browser, delayMs: number): void {
+  const newContext = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await newContext(options);
+    await context.addInitScript(delayReplies, delayMs);
+    return context;
+  };
+}
+
+/** Runs in the page. Replies keep their order. Those of playback aren't delayed, because a story needs thousands. */
+function delayReplies(delayMs: number): void {
+  type Endpoint = Worker | MessagePort;
+  interface Message {
+    readonly call?: number;
+    readonly request?: { readonly op: string };
+  }
+  const later = setTimeout.bind(window);
+  const playbackCalls = new WeakMap<Endpoint, Set<unknown>>();
+  const queues = new WeakMap<Endpoint, Promise<unknown>>();
+  const closed = new WeakSet<Endpoint>();
+
+  function receive(endpoint: Endpoint, { data }: MessageEvent<Message | null>, deliver: () => void): void {
+    // Null is a heartbeat, or a task of React's scheduler.
+    if (data === null || typeof data !== 'object') return deliver();
+    const isPlayback = playbackCalls.get(endpoint)?.has(data.call) === true;
+    const due = isPlayback ? null : new Promise((resolve) => later(resolve, delayMs));
+    const delivered = Promise.all([queues.get(endpoint), due]).then(() => closed.has(endpoint) || deliver());
+    queues.set(endpoint, delivered.catch(reportError));
+  }
+
+  for (const [prototype, closeMethod] of [
+    [Worker.prototype, 'terminate'],
+    [MessagePort.prototype, 'close'],
+  ] as const) {
+    const post = Reflect.get(prototype, 'postMessage') as (...all: unknown[]) => void;
+    const close = Reflect.get(prototype, closeMethod) as () => void;
+    const onmessage = Object.getOwnPropertyDescriptor(prototype, 'onmessage');
+    Object.assign(prototype, {
+      postMessage(this: Endpoint, message: Message | null, ...rest: unknown[]) {
+        if (message?.request?.op === 'advance') playbackCalls.set(this, (playbackCalls.get(this) ?? new Set()).add(message.call));
+        post.call(this, message, ...rest);
+      },
+      [closeMethod](this: Endpoint) {
+        closed.add(this);
+        close.call(this);
+      },
+    });
+    Object.defineProperty(prototype, 'onmessage', {
+      ...onmessage,
+      set(this: Endpoint, listener: ((event: MessageEvent) => void) | null) {
+        onmessage?.set?.call(this, listener && ((event: MessageEvent<Message | null>) => receive(this, event, () => listener(event))));
+      },
+    });
+  }
+}
