@@ -12,6 +12,7 @@ async function addClient(
   await fill((label) => dialog.getByLabel(label, { exact: true }));
   await dialog.getByRole('button', { name: 'Add client' }).click();
   await expect(dialog).toBeHidden();
+  await new Playground(page).idle();
 }
 
 const interval = (page: Page, name: RegExp) => page.getByRole('group', { name: 'Operations as intervals' }).getByRole('button', { name });

@@ -5,6 +5,13 @@ import { labelled, textsIn } from './support/queries.ts';
 import { user } from './support/input.ts';
 import { openSampleRun } from './support/sampleRun.ts';
 
+it('suggests another name if a client takes the suggested one while the dialog is open', async () => {
+  const { cluster } = await openSampleRun({ panel: 'clients' });
+  await user.click(screen.getByText('Add client'));
+  await cluster.step({ startClient: { client: 'c1' } });
+  expect(within(screen.getByRole('dialog')).getByLabelText<HTMLInputElement>('Name').value).toBe('c2');
+});
+
 it('starts a client with the settings in the dialog, shows its operations, and stops only that client', async () => {
   const { cluster, state } = await openSampleRun({ panel: 'clients' });
   await cluster.step({ repeat: 1, steps: [{ heal: true }, { startClient: { client: 'c1', thinkMs: [5000, 5000] } }] });

@@ -31,11 +31,13 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const { clients } = useLazyDialogWords();
   const { form: words, add } = clients;
   const cluster = useCluster();
-  const { frame } = cluster.store.getState();
+  const existing = useClusterState((state) => state.frame.clients);
   const manual = useClusterState((state) => state.frame.network.mode === 'manual');
-  const [form, setForm] = useState(() => defaultClientForm(frame));
-  const checked = validateClientForm(form, frame, { forms, clients });
-  const change = (is: Partial<ClientFormValues>) => setForm((before) => ({ ...before, ...is }));
+  const [edits, setEdits] = useState<Partial<ClientFormValues>>({});
+  // The default name follows the run, because the client that was added last may start only after this dialog has opened.
+  const form = { ...defaultClientForm({ clients: existing }), ...edits };
+  const checked = validateClientForm(form, { clients: existing }, { forms, clients });
+  const change = (is: Partial<ClientFormValues>) => setEdits((before) => ({ ...before, ...is }));
   const parts = { form, checked, change };
   const start = (event: FormEvent) => {
     event.preventDefault();
