@@ -82,6 +82,20 @@ test.describe('Explore stays open', { tag: '@full' }, () => {
   });
 });
 
+test('a menu stays open while a step opens', { tag: '@full' }, async ({ page }) => {
+  const editor = await openVoteStep(page);
+  await goBackToCount(editor);
+  const reply = await startOpening(page, 'reopen');
+  await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+  await reply.release();
+  await expectStep(page, 'vote');
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.getByRole('menu')).toBeFocused();
+  await page.getByRole('menuitem', { name: 'Next step' }).click();
+  await expectStep(page, 'terms');
+  await expect(editor.text).toBeFocused();
+});
+
 test.describe('typing isn’t interrupted', { tag: '@full' }, () => {
   test('while a rule opens, and the rule is graded', async ({ page }) => {
     const { playground, text } = await openRuleAfterAnother(page);

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { labelled, textsIn, topBar } from './support/queries.ts';
 import { click, clickIn, user } from './support/input.ts';
 import { openPage } from './support/page.tsx';
+import { passTimeUntil } from './support/time.ts';
 import figure7 from '../../scenarios/lessons/10-figure-7.json' with { type: 'json' };
 
 const lesson = () => labelled('Lesson');
@@ -35,6 +36,15 @@ it('takes a node in the picture as a prediction, and explains why it is right', 
   expect(lesson().textContent).toContain('Right. That’s all there is to an election.');
   await press('Back');
   expect(heading()).toMatch(/^S3 is right/);
+});
+
+it('leaves a menu open when the answer appears by itself', async () => {
+  await openPage({ address: '#lesson=first-election&at=2' });
+  await clickIn(labelled('Cluster'), /^S3, candidate/);
+  await press('Find out');
+  await clickIn(topBar(), 'More');
+  await passTimeUntil(() => heading().startsWith('S3 is right'));
+  expect(document.activeElement?.closest('[role=menu]')).not.toBeNull();
 });
 
 it('corrects predicted numbers, and lets the student return from a run that they have changed', async () => {

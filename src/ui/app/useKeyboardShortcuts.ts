@@ -1,7 +1,7 @@
 // Handles the page's keyboard shortcuts: one global listener matches key presses against the list in actions.ts.
 
 import { useEffect } from 'react';
-import { wasFocusedByKeyboard, watchFocus } from '../state/focus.ts';
+import { isInPopup, wasFocusedByKeyboard, watchFocus } from '../state/focus.ts';
 import { bufferKeysForDialog, uiStore } from '../state/uiStore.ts';
 import { type PageAction, allPageActions, isRunHidden } from './actions.ts';
 import { useActionContext } from './useActionContext.ts';
@@ -14,12 +14,10 @@ const KEY_CONSUMER_SELECTOR = [
   '[contenteditable=true]',
 ].join(',');
 
-const POPUP_SELECTOR = '[role=dialog],[role=menu],[role=listbox]';
-
 function describeFocus(target: EventTarget | null): FocusedElementKeyHandling {
   if (!(target instanceof Element)) return { inWindow: false, takesKeys: false, pressable: false };
   return {
-    inWindow: target.closest(POPUP_SELECTOR) !== null,
+    inWindow: isInPopup(target),
     takesKeys: target.closest(KEY_CONSUMER_SELECTOR) !== null,
     // A clicked button keeps the focus without a focus ring. Space should then toggle playback, not click the button again.
     pressable: target.closest('button,a,input,summary,[role=button],[role=tab]') !== null && wasFocusedByKeyboard(target),

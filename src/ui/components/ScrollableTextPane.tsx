@@ -5,6 +5,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { nextScrollStep } from '../../base/scrollStep.ts';
+import { isInPopup } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
 import styles from './ScrollableTextPane.module.css';
@@ -54,7 +55,9 @@ export function ScrollableTextPane({ page, focused = false, edgeToEdge = false, 
     };
   }, [page]);
   useEffect(() => {
-    if (focused) body.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
+    // A page can appear by itself during playback, while the user is in a menu.
+    if (focused && !isInPopup(document.activeElement))
+      body.current?.querySelector<HTMLElement>('[data-heading]')?.focus({ preventScroll: true });
   }, [page, focused]);
   const readOn = (): void => {
     if (body.current === null) return;

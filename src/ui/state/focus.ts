@@ -54,6 +54,11 @@ export function focusWithoutRing(element: Focusable): void {
   isFocusingWithoutRing = false;
 }
 
+/** Returns whether `element` is in a menu, dialog or popover. A menu or popover closes when the focus leaves it. */
+export function isInPopup(element: Element | null): boolean {
+  return element !== null && element.closest(POPUP_SELECTOR) !== null;
+}
+
 /** Cancels a popup's own automatic focus handling, because this module takes care of it. */
 export function preventAutoFocus(event: Event): void {
   event.preventDefault();

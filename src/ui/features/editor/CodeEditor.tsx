@@ -23,8 +23,8 @@ import { isInLabelledFold, type LabelledFold, setLabelledFolds } from './labelle
 
 /** The operations that a parent component can perform on a `CodeEditor`. Line numbers start at 1. */
 export interface EditorHandle {
-  /** Moves the cursor to the first non-blank character of a line, and focuses the editor. */
-  goToLine(line: number): void;
+  /** Moves the cursor to the first non-blank character of a line, and focuses the editor unless `takesFocus` is false. */
+  goToLine(line: number, takesFocus?: boolean): void;
   /** Scrolls the line range `around` into view, or only `line` if the range doesn't fit. Doesn't move the cursor or open a labelled fold. */
   revealLine(line: number, around?: readonly [from: number, to: number]): void;
   /** Scrolls the cursor into view, leaving space for a note under its line. */
@@ -231,14 +231,14 @@ function useMountedMarks(marks: readonly EditorLineMark[]): readonly LineMarkWit
 function createEditorHandle(view: EditorView): EditorHandle {
   const lineOf = (number: number) => view.state.doc.line(Math.max(1, Math.min(number, view.state.doc.lines)));
   return {
-    goToLine: (number) => {
+    goToLine: (number, takesFocus = true) => {
       const line = lineOf(number);
       const anchor = line.from + line.text.search(/\S|$/);
       view.dispatch({
         selection: { anchor },
         effects: [...unfoldCodeAtPosition(view.state, anchor), EditorView.scrollIntoView(anchor, { y: 'center' })],
       });
-      view.focus();
+      if (takesFocus) view.focus();
     },
     revealLine: (number, [from, to] = [number, number]) => {
       const line = lineOf(number);

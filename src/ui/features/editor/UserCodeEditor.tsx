@@ -55,7 +55,7 @@ export function AnnotatedEditor({ shown, onEditor, children, ...props }: Annotat
   useEffect(() => onEditor?.(editor), [editor, onEditor]);
   useEffect(() => {
     if (goal === null || editor === null) return;
-    editor.goToLine(goal.line);
+    editor.goToLine(goal.line, goal.takesFocus);
     editorStore.setState({ lineRequest: null });
   }, [goal, editor]);
 

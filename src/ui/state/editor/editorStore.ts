@@ -5,6 +5,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { isInPopup } from '../focus.ts';
 import { showPanel } from '../uiStore.ts';
 import { type SavedCodeDocument, getSavedCodeDocument, MY_RAFT_DOCUMENT_NAME } from './savedSources.ts';
 
@@ -64,7 +65,7 @@ interface EditorStoreState {
   /** Line marks by the feature that set them, newest last. */
   readonly marks: ReadonlyMap<string, EditorLineMarkSet>;
   /** A request to move the cursor to a line. Each request is a new object, so that the same line can be requested twice. */
-  readonly lineRequest: { readonly line: number } | null;
+  readonly lineRequest: { readonly line: number; readonly takesFocus: boolean } | null;
   /** Plays the failing test when the user presses Ctrl+Enter. Null if no test fails. */
   readonly playFailedTest: (() => void) | null;
 }
@@ -127,15 +128,15 @@ export function setEditorMarks(owner: string, marks: EditorLineMarkSet | null): 
   editorStore.setState({ marks: marks === null ? all : all.set(owner, marks) });
 }
 
-/** Moves the cursor to `line`, as soon as the code is visible. */
+/** Moves the cursor to `line`, as soon as the code is visible. The editor takes the focus, unless the user is in a menu or dialog. */
 export function moveCursorToLine(line: number): void {
-  editorStore.setState({ lineRequest: { line } });
+  editorStore.setState({ lineRequest: { line, takesFocus: !isInPopup(document.activeElement) } });
 }
 
-/** Switches to the Code tab and moves the cursor to `line`. */
+/** Switches to the Code tab, moves the cursor to `line` and focuses the editor. */
 export function goToLine(line: number): void {
   showPanel('code');
-  moveCursorToLine(line);
+  editorStore.setState({ lineRequest: { line, takesFocus: true } });
 }
 
 /** Sets the function that plays back the run of the test that the editor's code fails, or null if no test fails. */
