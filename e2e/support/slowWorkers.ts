@@ -17,6 +17,7 @@ export function slowDownWorkers(browser: Browser, delayMs: number): void {
 /** Runs in the page. Replies keep their order. Those of playback aren't delayed, because a story needs thousands. */
 function delayReplies(delayMs: number): void {
   type Endpoint = Worker | MessagePort;
+  type Listener = (event: MessageEvent) => void;
   interface Message {
     readonly call?: number;
     readonly request?: { readonly op: string };
@@ -24,14 +25,16 @@ function delayReplies(delayMs: number): void {
   const later = setTimeout.bind(window);
   const playbackCalls = new WeakMap<Endpoint, Set<unknown>>();
   const queues = new WeakMap<Endpoint, Promise<unknown>>();
-  const closed = new WeakSet<Endpoint>();
+  const listeners = new WeakMap<Endpoint, Listener | null>();
 
-  function receive(endpoint: Endpoint, { data }: MessageEvent<Message | null>, deliver: () => void): void {
+  function receive(endpoint: Endpoint, event: MessageEvent<Message | null>): void {
+    const { data } = event;
+    const deliver = (): void => listeners.get(endpoint)?.(event);
     // Null is a heartbeat, or a task of React's scheduler.
     if (data === null || typeof data !== 'object') return deliver();
     const isPlayback = playbackCalls.get(endpoint)?.has(data.call) === true;
     const due = isPlayback ? null : new Promise((resolve) => later(resolve, delayMs));
-    const delivered = Promise.all([queues.get(endpoint), due]).then(() => closed.has(endpoint) || deliver());
+    const delivered = Promise.all([queues.get(endpoint), due]).then(deliver);
     queues.set(endpoint, delivered.catch(reportError));
   }
 
@@ -48,14 +51,17 @@ function delayReplies(delayMs: number): void {
         post.call(this, message, ...rest);
       },
       [closeMethod](this: Endpoint) {
-        closed.add(this);
+        listeners.delete(this);
         close.call(this);
       },
     });
     Object.defineProperty(prototype, 'onmessage', {
-      ...onmessage,
-      set(this: Endpoint, listener: ((event: MessageEvent) => void) | null) {
-        onmessage?.set?.call(this, listener && ((event: MessageEvent<Message | null>) => receive(this, event, () => listener(event))));
+      get(this: Endpoint) {
+        return listeners.get(this) ?? null;
+      },
+      set(this: Endpoint, listener: Listener | null) {
+        listeners.set(this, listener);
+        onmessage?.set?.call(this, (event: MessageEvent<Message | null>) => receive(this, event));
       },
     });
   }
