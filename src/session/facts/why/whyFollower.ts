@@ -64,9 +64,11 @@ function notFollowingReason(frame: Frame, leader: NodeFrame, node: NodeFrame): N
 
 function explainFollowing(frame: Frame, events: EventWindow, node: NodeFrame, leader: NodeFrame): Explanation {
   const { id, currentTerm: term } = node;
-  const heard =
-    findLastDecisionEvent(events, frame.eventCount, id, 'heartbeatAccepted') ??
-    findLastDecisionEvent(events, frame.eventCount, id, 'appended');
+  const heard = findEventBackward(events, frame.eventCount, ({ kind, node: receiver, message: envelope }) => {
+    if (kind !== 'deliver' || receiver !== id || envelope === null) return false;
+    const { message } = envelope;
+    return (message.type === 'AppendEntries' || message.type === 'InstallSnapshot') && message.term === term;
+  });
   return makeExplanation(
     frame,
     {

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { note } from '../../../raft/notes.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { traceEvent } from '../../../trace/event.testkit.ts';
+import { appendEntries, installSnapshot, testEnvelope, traceEvent } from '../../../trace/event.testkit.ts';
 import type { Frame } from '../../contract/frame.ts';
+import { makeEntries } from '../frame.testkit.ts';
 import { whyQuestionKeyOf, explainNode } from './whyNode.ts';
 import { cutBetween, exampleFrame, makeProgress } from './manualCluster.testkit.ts';
 import type { Explanation } from './whyQuestions.ts';
@@ -22,6 +23,21 @@ describe('the questions about a node', () => {
     expect(kinds(exampleFrame(), 'S4')).toEqual(['doomed', 'notFollowing']);
     expect(kinds(exampleFrame(), 'S2')).toEqual(['follows', 'waits']);
     expect(kinds(exampleFrame({ S1: { status: 'down' } }), 'S1')).toEqual(['down']);
+  });
+
+  it.each([
+    ['a snapshot', installSnapshot({ from: 'S5', term: 4 })],
+    ['entries', appendEntries({ from: 'S5', term: 4, entries: makeEntries([4], 18) })],
+  ])('cite the latest message from the leader, also if it has %s', (_, message) => {
+    const heartbeat = traceEvent({
+      id: 1,
+      message: testEnvelope(appendEntries({ from: 'S5', term: 4 })),
+      notes: [note('heartbeatAccepted', 'resetsElectionTimer', { leader: 'S5', term: 4 })],
+    });
+    const latest = traceEvent({ id: 2, message: testEnvelope(message) });
+    const stale = traceEvent({ id: 3, message: testEnvelope(appendEntries({ from: 'S3', term: 2 })) });
+    const [follows] = asked(exampleFrame(), 'S2', [heartbeat, latest, stale]);
+    expect(follows?.chain.find(({ state }) => state === 'now')).toMatchObject({ event: latest });
   });
 
   it('include its vote only if it was cast in the current term', () => {
