@@ -20,6 +20,12 @@ describe('the inspector’s texts', () => {
     expect([formatLogOnDisk(settled), formatLogInMemory(settled)]).toEqual(['≤12', 'none']);
   });
 
+  it('don’t put a snapshot on disk before it is saved', () => {
+    const logBeforeSnapshot = { snapshotIndex: 2, lastIndex: 5 };
+    const node = makeNodeFrame('S1', { snapshotIndex: 12, entries: makeEntries([2], 12), durableIndex: 5, logBeforeSnapshot });
+    expect([formatLogOnDisk(node), formatLogInMemory(node)]).toEqual(['≤2, 3–5', '≤12, 13']);
+  });
+
   it('give a node’s role and status, and mark a superseded leader as old', () => {
     const old = makeNodeFrame('S3', { role: 'leader', currentTerm: 2 });
     const frame = makeFrame([old, makeNodeFrame('S5', { role: 'leader', currentTerm: 4 })]);

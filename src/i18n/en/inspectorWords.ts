@@ -41,12 +41,14 @@ export function formatNodeInspectorTitle(node: NodeFrame, frame: Frame): string 
 
 /** Formats the indexes of a node's log that are on disk: `≤12, 13–18` with a snapshot up to 12, or `none`. */
 export function formatLogOnDisk(node: NodeFrame): string {
-  return ranges(node.snapshotIndex, node.snapshotIndex + 1, Math.min(node.durableIndex, lastLogIndex(node)));
+  const { snapshotIndex } = node.logBeforeSnapshot ?? node;
+  return ranges(snapshotIndex, snapshotIndex + 1, node.logBeforeSnapshot?.lastIndex ?? Math.min(node.durableIndex, lastLogIndex(node)));
 }
 
-/** Formats the indexes of a node's log that are only in memory, or returns `none`. */
+/** Formats the snapshot and the indexes of a node's log that are only in memory, or returns `none`. */
 export function formatLogInMemory(node: NodeFrame): string {
-  return ranges(0, Math.max(node.durableIndex, node.snapshotIndex) + 1, lastLogIndex(node));
+  const unsavedSnapshot = node.logBeforeSnapshot === undefined ? 0 : node.snapshotIndex;
+  return ranges(unsavedSnapshot, Math.max(node.durableIndex, node.snapshotIndex) + 1, lastLogIndex(node));
 }
 
 function ranges(snapshot: number, from: number, to: number): string {

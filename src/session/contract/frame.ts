@@ -60,8 +60,8 @@ export interface NodeFrame extends NodeOverrides {
   readonly configIndex: LogIndex;
   /** The snapshot that replaces the entries up to `snapshotIndex`, or null if there is none (paper §7). */
   readonly snapshot: NodeSnapshotDisplayData | null;
-  /** Whether the snapshot is on disk. Until it is, a crash restores the entries that it replaces. */
-  readonly snapshotDurable: boolean;
+  /** The log that a crash would restore, while the snapshot isn't on disk yet. Absent once it is. */
+  readonly logBeforeSnapshot?: { readonly snapshotIndex: LogIndex; readonly lastIndex: LogIndex };
   /** A snapshot that the node is receiving in chunks (paper §7). */
   readonly incoming: IncomingSnapshotDisplayData | null;
   /** For candidates, the vote replies so far, including the node's own vote. */

@@ -55,9 +55,9 @@ describe('a node’s frame', () => {
     await page.play(1200);
     await page.command({ type: 'disk', settings: { fsyncMs: [5, 5] } }, 1200);
     await page.command({ type: 'compact', node: id, upTo: null }, 1200);
-    expect(page.node(id).snapshotDurable).toBe(false);
+    expect(page.node(id).logBeforeSnapshot).toEqual({ snapshotIndex: 0, lastIndex: 2 });
     await page.play(1210);
-    expect(page.node(id).snapshotDurable).toBe(true);
+    expect(page.node(id).logBeforeSnapshot).toBeUndefined();
     const node = page.node(id);
     expect(node).toMatchObject({ snapshotIndex: 2, entries: [], snapshot: { keys: 1, sessions: 1 } });
     expect(node.snapshot?.bytes).toBeGreaterThan(20);

@@ -91,7 +91,7 @@ type PersistentState = Pick<
   | 'snapshotIndex'
   | 'snapshotTerm'
   | 'snapshot'
-  | 'snapshotDurable'
+  | 'logBeforeSnapshot'
   | 'commitIndex'
   | 'lastApplied'
   | 'durableIndex'
@@ -115,7 +115,9 @@ function persistentStateOf(simulation: Simulation, observed: ReadonlyNodeView, b
     snapshotIndex: log.snapshotIndex,
     snapshotTerm: log.snapshotTerm,
     snapshot: snapshotFrame(node === null ? disk.snapshot : node.snapshot),
-    snapshotDurable: disk.log.snapshotIndex >= log.snapshotIndex,
+    ...(disk.log.snapshotIndex < log.snapshotIndex && {
+      logBeforeSnapshot: { snapshotIndex: disk.log.snapshotIndex, lastIndex: lastIndex(disk.log) },
+    }),
     commitIndex: node?.commitIndex ?? log.snapshotIndex,
     lastApplied: node?.lastApplied ?? log.snapshotIndex,
     durableIndex: node === null ? lastIndex(disk.log) : actualDurableIndex(simulation.setup, node, disk.log),

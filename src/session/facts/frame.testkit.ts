@@ -42,7 +42,6 @@ export function makeNodeFrame(id: NodeId, overrides: Partial<NodeFrame> = {}): N
     config: makeVoterConfig(3),
     configIndex: 0,
     snapshot: null,
-    snapshotDurable: true,
     incoming: null,
     votes: {},
     preVoteRound: 1,

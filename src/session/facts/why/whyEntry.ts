@@ -202,7 +202,7 @@ function explainCommitted(frame: Frame, events: EventWindow, node: NodeFrame, en
   const { index } = entry;
   const { config } = displayedClusterMembership(frame);
   const isOnDisk = ({ holds, node: id }: EntryOnNode) =>
-    holds === 'disk' || (holds === 'snapshot' && findNode(frame, id)?.snapshotDurable === true);
+    holds === 'disk' || (holds === 'snapshot' && findNode(frame, id)?.logBeforeSnapshot === undefined);
   const onDisk = locateEntryOnNodes(frame, node, index).filter(isOnDisk);
   const holders = allVoters(config).filter((voter) => onDisk.some((place) => place.node === voter));
   // A later leader that does not know of the commit commits the entry again, so look for the first commit.

@@ -275,7 +275,7 @@ function ConfigTable({ node }: { node: NodeFrame }) {
 }
 
 /** Shows the snapshot that replaces the node's compacted entries (paper §7). */
-function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snapshotTerm } }: { node: NodeFrame }) {
+function SnapshotTable({ node: { snapshot, logBeforeSnapshot, snapshotIndex, snapshotTerm } }: { node: NodeFrame }) {
   const words = useInspectionWords().inspector.snapshot;
   if (snapshotIndex === 0) return null;
   const rows = [
@@ -301,7 +301,7 @@ function SnapshotTable({ node: { snapshot, snapshotDurable, snapshotIndex, snaps
         ...rows,
         ...(trailing ? [row(words.kept, words.keptRange(snapshotIndex - trailing.length + 1, snapshotIndex))] : []),
         row(words.size, words.characters(bytes)),
-        row(words.onDisk, words.durable(snapshotDurable)),
+        row(words.onDisk, words.durable(logBeforeSnapshot === undefined)),
         row(words.holds, words.contents(keys, sessions)),
         row(words.configuration, words.members(config)),
       ]}
