@@ -14,7 +14,7 @@ import {
 import { holdRepliesTo } from './support/sandboxReplies.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
-import { solveAndContinue } from './support/writeCourse.ts';
+import { solve, solveAndContinue } from './support/writeCourse.ts';
 
 test.describe('a rerun that ends late', { tag: '@full' }, () => {
   test('leaves each exercise its own address, also if the next has the same code', async ({ page }) => {
@@ -25,7 +25,9 @@ test.describe('a rerun that ends late', { tag: '@full' }, () => {
     await solveAndContinue(visitor, 'append');
     await expectStep(page, 'apply');
     const rerun = await holdRepliesTo(page, 'remake');
-    await solveAndContinue(visitor, 'apply');
+    await solve(visitor, 'apply');
+    await rerun.arrived();
+    await visitor.press('Next', page.getByRole('region', { name: 'Task' }));
     await expect(page.getByRole('heading', { name: courseStepInstructions.repair.question })).toBeVisible();
     const repair = await holdRepliesTo(page, 'reopen');
     await rerun.release();

@@ -7,8 +7,8 @@ import type { Visitor } from './visitor.ts';
 /** The part of the URL after `#write=` for each exercise, in course order. */
 export const exerciseRoutes: readonly string[] = [...ruleExercises.map(({ rule }) => `rule/${rule}`), ...courseSteps.map(({ id }) => id)];
 
-/** Opens every hint and the solution of the current exercise, waits until it is accepted, and moves to the next one. */
-export async function solveAndContinue(visitor: Visitor, place: string): Promise<void> {
+/** Takes every hint of the exercise at `place` and then its solution, and waits until that is accepted. */
+export async function solve(visitor: Visitor, place: string): Promise<void> {
   const { page } = visitor;
   const task = page.getByRole('region', { name: 'Task' });
   await expect(page).toHaveURL(new RegExp(`#write=${place}$`));
@@ -23,7 +23,12 @@ export async function solveAndContinue(visitor: Visitor, place: string): Promise
   // The button says *Skip* until the code is accepted. The last step runs the long tests.
   const accepted = isLast ? page.locator('[data-tests=passed], [data-tests=remark]') : visitor.button('Next', task);
   await expect(accepted).toBeVisible({ timeout: 240_000 });
-  await visitor.press(isLast ? 'Finish' : 'Next', task);
+}
+
+/** Solves the exercise at `place`, and goes on to the next one or to the ending. */
+export async function solveAndContinue(visitor: Visitor, place: string): Promise<void> {
+  await solve(visitor, place);
+  await visitor.press(place === exerciseRoutes.at(-1) ? 'Finish' : 'Next', visitor.page.getByRole('region', { name: 'Task' }));
   visitor.expectNoErrors();
 }
 
