@@ -37,8 +37,7 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   expect(struck?.y).toBeGreaterThan((above?.y ?? Infinity) + (above?.height ?? 0));
 
   // The headline names the write until the next action.
-  const healed = await playground.cluster.now();
-  await playground.cluster.until(({ time }) => time > healed.time + 1000);
+  await playground.cluster.run(1000);
   await expect(playground.headline).toHaveText('x = lost is gone.');
   await playground.button('Why was x = lost deleted?').click();
   await expect(playground.headline).toContainText('deletes entries 1–2');

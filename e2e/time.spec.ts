@@ -275,7 +275,7 @@ test.describe('on a touch screen', { tag: '@full' }, () => {
 
   test('the timeline still follows the playhead after a touch with a hand resting elsewhere', async ({ page }) => {
     const playground = await Playground.open(page);
-    await playground.cluster.until((frame) => frame.time > 5000);
+    await playground.cluster.run(5000);
     const fingers = await Fingers.on(page);
     const playhead = page.getByRole('slider', { name: 'Playhead' });
     const middle = await centerOf(page.getByRole('group', { name: 'Timeline', exact: true }));
