@@ -13,16 +13,17 @@ import { uiStore } from '../state/uiStore.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { ExplorePage } from './ExplorePage.tsx';
 import { HomeworkPage } from './HomeworkPage.tsx';
-import { revealOpenedRun } from '../state/navigation.ts';
+import { navigationStore, revealOpenedRun } from '../state/navigation.ts';
 
 // These pages are loaded on demand, together with their texts.
 const ExperimentsPage = lazyComponent(async () => (await import('./ExperimentsPage.tsx')).ExperimentsPage);
 const ImportedLogsPage = lazyComponent(async () => (await import('./ImportedLogsPage.tsx')).ImportedLogsPage);
 
-/** Closes the overlay page, unless the new run is an experiment's trial or appears beside imported logs. */
+/** Closes the overlay page, unless the new run is an experiment's trial, follows an edit of the code, or appears beside imported logs. */
 function closeForNewRun(): void {
   const isBesideLogs = screenStore.getState() === 'foreign' && uiStore.getState().showsRunBeside;
-  if (!isBesideLogs && !isPreviewOpening('experiment')) revealOpenedRun();
+  const followsEdit = isPreviewOpening('editor') && navigationStore.getState().current?.phase !== 'open';
+  if (!isBesideLogs && !followsEdit && !isPreviewOpening('experiment')) revealOpenedRun();
 }
 
 /**

@@ -74,6 +74,7 @@ async function openRun(page: PageController, toOpen: EditorDocumentSpec): Promis
     trustCode(each);
     saved.markAsRun(each);
     if (await previewRun(page, 'editor', () => page.newRun(setupWithCode(each)))) {
+      revealOpenedRun();
       page.play();
       if (saved.store.getState().text !== now) getEditorRunSync(page).rerunNow();
       return true;

@@ -200,7 +200,7 @@ class LiveTestRunner {
   async showDemoRun(all: boolean): Promise<void> {
     const { lastValidSource, open } = editorStore.getState();
     const run = await buildDemoRun(lastValidSource ?? open?.start ?? '', all);
-    await this.#show(async () => (await showCodePreviewRun(this.#page, run)) && this.#page.play());
+    await this.#show(async () => (await showCodePreviewRun(this.#page, run)) && !isOverlayPageShown() && this.#page.play());
   }
 
   #show(show: () => Promise<unknown>): Promise<void> {
