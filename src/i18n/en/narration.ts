@@ -4,13 +4,25 @@ import { truncateText } from '../../base/truncateText.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { FaultResult, GivingUpReason } from '../../session/facts/headline/faultResults.ts';
 import type { ClusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
+import type { MemberChangeResult, UncommittedConfig } from '../../session/facts/headline/memberChanges.ts';
 import type { NarrationFacts } from '../../session/facts/headline/narrationFacts.ts';
 import type { WriteFate } from '../../session/facts/headline/writeFates.ts';
 import type { SuggestedWhyQuestion } from '../../session/facts/suggestions.ts';
 import { joinTexts, plainText, type RichText, say } from '../text.ts';
 import { describeDiskRewrite } from './brokenAssumptions.ts';
 import type { ClusterStatusHeadline, HeadlineTitleSentence } from './headline.ts';
-import { capitalize, formatKeyValueWrite, formatMs, index, node, nodes, pluralize, spellNumber, term } from './nouns.ts';
+import {
+  capitalize,
+  describeClusterConfig,
+  formatKeyValueWrite,
+  formatMs,
+  index,
+  node,
+  nodes,
+  pluralize,
+  spellNumber,
+  term,
+} from './nouns.ts';
 import { describeRequestFailure } from './refusals.ts';
 
 export const narrationWords = {
@@ -53,7 +65,7 @@ function narrate(facts: NarrationFacts, clusterFacts: ClusterHeadlineFacts, clus
         whoLeads,
       );
     case 'fault':
-      return outcome(describeFault(facts.fault), steady === null ? cluster : whoLeads);
+      return outcome([...describeFault(facts.fault), ...describeRemoved(facts.removed)], steady === null ? cluster : whoLeads);
     case 'cluster': {
       const allWell = steady !== null && steady.cutOff.length + steady.absent.down.length + steady.absent.paused.length === 0;
       const detail =
@@ -62,9 +74,16 @@ function narrate(facts: NarrationFacts, clusterFacts: ClusterHeadlineFacts, clus
           : cluster.detail;
       const rewrite = facts.brokenAssumption && capitalize(describeDiskRewrite(facts.brokenAssumption));
       const warning = rewrite === undefined ? [] : [say`${rewrite} broke an assumption of Raft, so its guarantees no longer apply.`];
-      return { title: cluster.title, paragraphs: [detail, ...describeRemoved(facts.removed), ...warning], status: null };
+      const newConfig = steady === null || facts.newConfig === null ? [] : describeNewConfig(facts.newConfig);
+      return { title: cluster.title, paragraphs: [detail, ...newConfig, ...describeRemoved(facts.removed), ...warning], status: null };
     }
   }
+}
+
+function describeNewConfig({ config, index: at, leaving }: UncommittedConfig): RichText[] {
+  const entry = say`Entry ${index(at)} is the new configuration: ${describeClusterConfig(config)}.`;
+  if (leaving === null) return [entry];
+  return [entry, say`${node(leaving)} has no vote in it, so its own copy doesn’t count. It steps down once it has committed the entry.`];
 }
 
 function describeRemoved(removed: readonly NodeId[]): RichText[] {
@@ -238,7 +257,21 @@ function describeFault(fault: FaultResult): Outcome {
       return describeHeal(fault);
     case 'gaveUp':
       return describeGivingUp(fault.node, fault.reason);
+    case 'membersChanged':
+      return describeMemberChange(fault);
   }
+}
+
+function describeMemberChange({ config, removed, voters, learners, steppedDown }: MemberChangeResult): Outcome {
+  const areNow = (ids: readonly NodeId[], place: string) =>
+    ids.length === 0 ? [] : say`${nodesAre(ids)} now ${pluralize(ids.length, `a ${place}`, `${place}s`)}.`;
+  const [title = say`The members stay as they were.`, ...others] = [
+    steppedDown === null ? [] : say`${node(steppedDown)} stepped down, because it is no longer a voter.`,
+    removed.length === 0 ? [] : say`${nodes(removed)} ${pluralize(removed.length, 'was', 'were')} removed.`,
+    areNow(voters, 'voter'),
+    areNow(learners, 'learner'),
+  ].filter(({ length }) => length > 0);
+  return [title, joinTexts([...others, say`The new configuration is committed: ${describeClusterConfig(config)}.`])];
 }
 
 function describeGivingUp(leader: NodeId, reason: GivingUpReason): Outcome {
@@ -279,6 +312,10 @@ function question(asked: SuggestedWhyQuestion): string {
       return asked.hopeless === true ? `Why can’t ${asked.about.node} win?` : `Why isn’t ${asked.about.node} the leader yet?`;
     case 'leads':
       return `Why did ${asked.about.node} win?`;
+    case 'joint':
+      return `Why does ${asked.about.node} need two majorities?`;
+    case 'stepDown':
+      return `Why did ${asked.node} step down?`;
     case 'down':
       return asked.hasStopped ? `Why did ${asked.about.node} stop?` : `What survived ${asked.about.node}’s crash?`;
   }

@@ -1,7 +1,7 @@
 // Defines what the engine records about the user's latest actions. The narration needs this history, such as which nodes once had
 // an entry, and the state of the nodes at one moment doesn't contain it.
 
-import type { DictCommand, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
+import type { ActiveConfig, Configuration, DictCommand, LogIndex, NodeId, RequestId, Term } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
 import type { LabProgress } from './labProgress.ts';
@@ -73,4 +73,14 @@ export interface TrackedCommand {
   /** The nodes that lacked `committed` at that time. */
   readonly behind: readonly NodeId[];
   readonly hadCuts: boolean;
+  /** The last change of members to be committed after the command. It may have been requested earlier. */
+  readonly memberChange?: TrackedMemberChange;
+}
+
+/** A change of members whose final configuration was committed in `event`. */
+export interface TrackedMemberChange extends ActiveConfig {
+  readonly before: Configuration;
+  readonly event: EventId;
+  /** The leader that committed the configuration, if it has no vote there and so stepped down. */
+  readonly steppedDown: NodeId | null;
 }

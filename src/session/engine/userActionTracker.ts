@@ -1,8 +1,9 @@
 // Follows the user's latest writes and latest command through the events of a run. The state is immutable and is stored in each
 // checkpoint, so a moment has the same state however it was reached.
 
+import { isJoint } from '../../raft/configAt.ts';
 import { termAt } from '../../raft/log.ts';
-import type { NodeId, Term } from '../../raft/types.ts';
+import type { ActiveConfig, NodeId, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
 import type { EntryPosition, TrackedWrite, UserActions } from '../contract/userActions.ts';
@@ -16,9 +17,11 @@ export interface UserActionTracking extends UserActions {
   readonly ledTerm: Term;
   /** Whether a link was cut after the latest command. */
   readonly hasCuts: boolean;
+  /** The last committed configuration that isn't joint. Null until a node has one. */
+  readonly members: ActiveConfig | null;
 }
 
-export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0, hasCuts: false };
+export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0, hasCuts: false, members: null };
 
 /**
  * Returns the state after `event`, which is `before` itself if nothing has changed.
@@ -30,7 +33,7 @@ export function trackUserActions(
   simulation: Simulation,
   committed: EntryPosition | null,
 ): UserActionTracking {
-  let { writes, latest, leader, ledTerm, hasCuts } = before;
+  let { writes, latest, leader, ledTerm, hasCuts, members } = before;
   const { commandsDone: number, observed } = simulation;
   const { command } = event;
   // Stalls and the requests of automatic clients are command events too, but the simulation doesn't count them.
@@ -52,13 +55,30 @@ export function trackUserActions(
     ledTerm = view.node.currentTerm;
     if (latest?.successor === null) latest = { ...latest, successor: leader };
   }
+  const newMembers = newlyCommittedConfig(view, members);
+  if (newMembers !== null && members !== null && latest !== null) {
+    const steppedDown = event.notes.some(({ rule }) => rule === 'removedLeader') ? view.id : null;
+    latest = { ...latest, memberChange: { ...newMembers, before: members.config, event: event.id, steppedDown } };
+  }
+  members = newMembers ?? members;
   for (const [i, write] of writes.entries()) {
     const next = trackWrite(write, event, view, simulation, committed);
     if (next !== write) writes = writes.with(i, next);
   }
-  return writes === before.writes && latest === before.latest && leader === before.leader && ledTerm === before.ledTerm
+  return writes === before.writes &&
+    latest === before.latest &&
+    leader === before.leader &&
+    ledTerm === before.ledTerm &&
+    newMembers === null
     ? before
-    : { ...before, writes, latest, leader, ledTerm, hasCuts };
+    : { ...before, writes, latest, leader, ledTerm, hasCuts, members };
+}
+
+/** Returns the node's configuration if it is committed, isn't joint, and is later than `known`. A new node's empty one doesn't count. */
+function newlyCommittedConfig({ node }: ReadonlyNodeView, known: ActiveConfig | null): ActiveConfig | null {
+  if (node === null) return null;
+  const { config, configIndex: index, commitIndex } = node;
+  return index > (known?.index ?? -1) && index <= commitIndex && !isJoint(config) && config.voters.length > 0 ? { config, index } : null;
 }
 
 const unhandledWrite = { reply: 'pending', entry: null, fate: 'open', settledAfter: null, holders: [], had: [], deletions: [] } as const;

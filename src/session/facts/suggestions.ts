@@ -1,10 +1,12 @@
 /** Chooses the suggestions that the default layout shows at the current moment: up to three actions to try, and one "why?" question. */
+import { isJoint } from '../../raft/configAt.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { ClusterSelection, ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
 import { firstConflictIndex, highestCommittedIndex, leadershipInFrame, currentLeader, logEntryAt } from './clusterFacts.ts';
 import { eventAt } from './eventWindow.ts';
+import type { FaultResult } from './headline/faultResults.ts';
 import { narrationFacts } from './headline/narrationFacts.ts';
 import { candidatesAboveTerm, canWinElection } from './headline/electionFacts.ts';
 import { displayedClusterMembership, membershipStatus } from './members/memberFacts.ts';
@@ -75,9 +77,10 @@ type SelectionOf<K extends ClusterSelection['kind']> = Extract<ClusterSelection,
  */
 export type SuggestedWhyQuestion =
   /** `hopeless` is true if the question is about a candidate that cannot win. */
-  | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
+  | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads' | 'joint'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
   | { readonly kind: 'down'; readonly about: SelectionOf<'node'>; readonly hasStopped: boolean }
   | { readonly kind: 'waits' | 'committed'; readonly about: SelectionOf<'entry'>; readonly write: DictCommand }
+  | { readonly kind: 'stepDown'; readonly about: SelectionOf<'event'>; readonly node: NodeId }
   | { readonly kind: 'deleted'; readonly about: SelectionOf<'event'>; readonly write: DictCommand };
 
 /**
@@ -85,11 +88,14 @@ export type SuggestedWhyQuestion =
  * Null if there is no running leader and nothing else to ask about.
  */
 export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame' | 'events'>): SuggestedWhyQuestion | null {
-  const topic = narrationFacts(frame).kind;
+  const facts = narrationFacts(frame);
+  const topic = facts.kind;
   const write = topic === 'write' || (topic !== 'broken' && isLatestWriteWaiting(frame)) ? frame.userActions?.writes.at(-1) : undefined;
   const deletion = write?.fate === 'gone' ? eventAt(events, write.deletions.at(-1)?.event ?? null) : null;
   if (write !== undefined && deletion !== null)
     return { kind: 'deleted', about: { kind: 'event', event: deletion.id }, write: write.command };
+  const aboutOutcome = facts.kind === 'fault' ? questionAboutOutcome(facts.fault) : null;
+  if (aboutOutcome !== null && eventAt(events, aboutOutcome.about.event) !== null) return aboutOutcome;
   const { leader, replaced, old } = leadershipInFrame(frame);
   const of = ({ id }: { id: NodeId }) => ({ kind: 'node', node: id }) as const;
   const unaware = replaced.find(({ id, status }) => status === 'up' && old.has(id));
@@ -102,9 +108,15 @@ export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame'
   }
   if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
   if (write === undefined || write.entry === null || logEntryAt(leader, write.entry.index)?.term !== write.entry.term)
-    return { kind: 'leads', about: of(leader) };
+    return { kind: isJoint(leader.config) ? 'joint' : 'leads', about: of(leader) };
   const about = { kind: 'entry', node: leader.id, index: write.entry.index } as const;
   return { kind: write.fate === 'committed' ? 'committed' : 'waits', about, write: write.command };
+}
+
+/** Returns the question about the event that explains the outcome in the headline, if there is such an event. */
+function questionAboutOutcome(fault: FaultResult): Extract<SuggestedWhyQuestion, { about: SelectionOf<'event'> }> | null {
+  if (fault.kind !== 'membersChanged' || fault.steppedDown === null) return null;
+  return { kind: 'stepDown', about: { kind: 'event', event: fault.event }, node: fault.steppedDown };
 }
 
 /** Unlike the narration of a write, this predicts nothing, so it doesn't need Raft's guarantees. */

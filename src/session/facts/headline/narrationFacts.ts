@@ -3,7 +3,7 @@
  *
  * 1. a broken property;
  * 2. the fate of the user's latest write;
- * 3. the result of the user's latest fault or repair;
+ * 3. the result of the user's latest fault, repair or change of members;
  * 4. the state of the cluster (headlineFacts.ts): trouble with the leader, an election, or nothing unusual.
  *
  * A failed test or assertion ranks between 1 and 2. It comes with the run's story (`failureAtPlayhead`), not from the frame.
@@ -17,6 +17,7 @@ import { latestViolationBeforeCursor } from '../brokenInvariants.ts';
 import { currentLeader, entryCommitStatus, logEntryAt, mayShowPredictions } from '../clusterFacts.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { type FaultResult, latestFaultResult } from './faultResults.ts';
+import { type UncommittedConfig, uncommittedConfig } from './memberChanges.ts';
 import { type WriteFate, writeFates } from './writeFates.ts';
 
 export type NarrationFacts =
@@ -25,12 +26,14 @@ export type NarrationFacts =
   | { readonly kind: 'write'; readonly write: WriteFate; readonly fault: FaultResult | null; readonly noOp: LogIndex | null }
   /** The write was committed before the leader `node` crashed, and `successor` has been elected since. */
   | { readonly kind: 'survived'; readonly write: WriteFate; readonly node: NodeId; readonly successor: NodeId }
-  | { readonly kind: 'fault'; readonly fault: FaultResult }
+  /** After a change of members, the `removed` nodes still act as voters. */
+  | { readonly kind: 'fault'; readonly fault: FaultResult; readonly removed: readonly NodeId[] }
   /** `elected` is the leader if other nodes voted for it and nothing has been written yet. The `removed` nodes still act as voters. */
   | {
       readonly kind: 'cluster';
       readonly elected: NodeId | null;
       readonly removed: readonly NodeId[];
+      readonly newConfig: UncommittedConfig | null;
       readonly brokenAssumption: Frame['brokenAssumption'];
     };
 
@@ -41,11 +44,12 @@ export function narrationFacts(frame: Frame): NarrationFacts {
   if (write !== undefined && isLatestWriteCurrent(frame))
     return { kind: 'write', write, fault, noOp: fault === null ? noOpBeforeFirstWrite(frame) : null };
   if (write?.kind === 'committed' && !write.hadNoEffect && fault?.kind === 'tookOver') return { ...fault, kind: 'survived', write };
-  if (fault !== null) return { kind: 'fault', fault };
+  if (fault !== null) return { kind: 'fault', fault, removed: fault.kind === 'membersChanged' ? unawareOfRemoval(frame) : [] };
   return {
     kind: 'cluster',
     elected: leaderWithoutWrites(frame),
     removed: unawareOfRemoval(frame),
+    newConfig: uncommittedConfig(frame),
     brokenAssumption: frame.hidesConclusions ? undefined : frame.brokenAssumption,
   };
 }

@@ -236,7 +236,7 @@ it('omits write outcomes if a lesson hides conclusions or a bug is on, and puts 
     { ...frame, hidesConclusions: true },
     { ...frame, bugs: ['half-is-enough'] },
   ]) {
-    expect(narrationFacts(unsure)).toEqual({ kind: 'cluster', elected: null, removed: [] });
+    expect(narrationFacts(unsure)).toEqual({ kind: 'cluster', elected: null, removed: [], newConfig: null });
     expect(writeFates(unsure)).toEqual([]);
   }
   const violation = { property: 'Election Safety', event: 7 } as Violation;
