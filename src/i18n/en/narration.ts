@@ -2,6 +2,7 @@
 
 import { truncateText } from '../../base/truncateText.ts';
 import type { DictCommand, NodeId } from '../../raft/types.ts';
+import type { InstalledSnapshot } from '../../session/contract/userActions.ts';
 import type { FaultResult, GivingUpReason } from '../../session/facts/headline/faultResults.ts';
 import type { ClusterHeadlineFacts } from '../../session/facts/headline/headlineFacts.ts';
 import type { MemberChangeResult, UncommittedConfig } from '../../session/facts/headline/memberChanges.ts';
@@ -246,13 +247,19 @@ function describeFault(fault: FaultResult): Outcome {
         say`${node(fault.node)} is back and has missed ${spellNumber(fault.missing)} ${pluralize(fault.missing, 'entry', 'entries')}.`,
         fault.from === null
           ? say`It needs a leader that can send ${them}.`
-          : say`The leader, ${node(fault.from)}, is bringing it up to date.`,
+          : fault.discarded === null
+            ? say`The leader, ${node(fault.from)}, is bringing it up to date.`
+            : say`The leader, ${node(fault.from)}, has discarded entry ${index(fault.discarded)}, which ${node(fault.node)} needs next. It can only send a snapshot instead.`,
       ];
     }
     case 'saving':
       return [say`${node(fault.node)} is back and has yet to save what it missed.`, say`A crash would lose what is only in its memory.`];
     case 'caughtUp':
-      return [say`${node(fault.node)} has caught up.`, say`It now has every entry that was committed before it came back.`];
+      return [
+        say`${node(fault.node)} has caught up.`,
+        say`It now has everything that was committed before it came back.`,
+        describeSnapshots(fault.snapshots),
+      ];
     case 'healed':
       return describeHeal(fault);
     case 'gaveUp':
@@ -284,14 +291,24 @@ function describeGivingUp(leader: NodeId, reason: GivingUpReason): Outcome {
   return [say`${node(leader)} gave up the change of members.`, say`${why}. The members stay as they were.`];
 }
 
-function describeHeal({ missed, behind }: Extract<FaultResult, { kind: 'healed' }>): Outcome {
+function describeHeal({ missed, behind, snapshots }: Extract<FaultResult, { kind: 'healed' }>): Outcome {
   if (missed.length === 0) return [say`The network has healed.`];
-  if (behind.length > 0) return [say`The network has healed, but ${nodesAre(behind)} still behind.`];
+  if (behind.length > 0) return [say`The network has healed, but ${nodesAre(behind)} still behind.`, describeSnapshots(snapshots)];
   const have = pluralize(missed.length, 'has', 'have');
   return [
     say`${nodes(missed)} ${have} caught up.`,
-    say`${pluralize(missed.length, 'It', 'They')} now ${have} every entry that was committed before the network healed.`,
+    say`${pluralize(missed.length, 'It', 'They')} now ${have} everything that was committed before the network healed.`,
+    describeSnapshots(snapshots),
   ];
+}
+
+function describeSnapshots(snapshots: readonly InstalledSnapshot[]): RichText {
+  return joinTexts(
+    snapshots.map(
+      (each) =>
+        say`${node(each.from)} had discarded old entries, so it sent ${node(each.node)} a snapshot up to entry ${index(each.index)} instead.`,
+    ),
+  );
 }
 
 function nodesAre(ids: readonly NodeId[]): RichText {
@@ -316,6 +333,8 @@ function question(asked: SuggestedWhyQuestion): string {
       return `Why does ${asked.about.node} need two majorities?`;
     case 'stepDown':
       return `Why did ${asked.node} step down?`;
+    case 'gotSnapshot':
+      return `Why did ${asked.node} get a snapshot?`;
     case 'down':
       return asked.hasStopped ? `Why did ${asked.about.node} stop?` : `What survived ${asked.about.node}’s crash?`;
   }

@@ -75,6 +75,16 @@ export interface TrackedCommand {
   readonly hadCuts: boolean;
   /** The last change of members to be committed after the command. It may have been requested earlier. */
   readonly memberChange?: TrackedMemberChange;
+  /** For each node, the last snapshot that it has installed after the command. */
+  readonly snapshots?: Readonly<Record<NodeId, InstalledSnapshot>>;
+}
+
+/** A snapshot through `index` that `node` got from a leader. `sent` is the event in which that leader sent the last chunk. */
+export interface InstalledSnapshot {
+  readonly node: NodeId;
+  readonly from: NodeId;
+  readonly index: LogIndex;
+  readonly sent: EventId | null;
 }
 
 /** A change of members whose final configuration was committed in `event`. */

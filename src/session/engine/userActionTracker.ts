@@ -61,6 +61,11 @@ export function trackUserActions(
     latest = { ...latest, memberChange: { ...newMembers, before: members.config, event: event.id, steppedDown } };
   }
   members = newMembers ?? members;
+  const message = event.message?.message;
+  if (latest !== null && message?.type === 'InstallSnapshot' && event.notes.some(({ what }) => what === 'snapshotInstalled')) {
+    const snapshot = { node: view.id, from: message.from, index: message.lastIncludedIndex, sent: event.cause };
+    latest = { ...latest, snapshots: { ...latest.snapshots, [view.id]: snapshot } };
+  }
   for (const [i, write] of writes.entries()) {
     const next = trackWrite(write, event, view, simulation, committed);
     if (next !== write) writes = writes.with(i, next);

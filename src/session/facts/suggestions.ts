@@ -80,7 +80,7 @@ export type SuggestedWhyQuestion =
   | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads' | 'joint'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
   | { readonly kind: 'down'; readonly about: SelectionOf<'node'>; readonly hasStopped: boolean }
   | { readonly kind: 'waits' | 'committed'; readonly about: SelectionOf<'entry'>; readonly write: DictCommand }
-  | { readonly kind: 'stepDown'; readonly about: SelectionOf<'event'>; readonly node: NodeId }
+  | { readonly kind: 'stepDown' | 'gotSnapshot'; readonly about: SelectionOf<'event'>; readonly node: NodeId }
   | { readonly kind: 'deleted'; readonly about: SelectionOf<'event'>; readonly write: DictCommand };
 
 /**
@@ -115,6 +115,9 @@ export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame'
 
 /** Returns the question about the event that explains the outcome in the headline, if there is such an event. */
 function questionAboutOutcome(fault: FaultResult): Extract<SuggestedWhyQuestion, { about: SelectionOf<'event'> }> | null {
+  const [snapshot] = 'snapshots' in fault ? fault.snapshots : [];
+  if (snapshot !== undefined && snapshot.sent !== null)
+    return { kind: 'gotSnapshot', about: { kind: 'event', event: snapshot.sent }, node: snapshot.node };
   if (fault.kind !== 'membersChanged' || fault.steppedDown === null) return null;
   return { kind: 'stepDown', about: { kind: 'event', event: fault.event }, node: fault.steppedDown };
 }

@@ -2,11 +2,19 @@
 // A change of members that was committed or given up since that command takes its place, and so does a handover that was given up.
 
 import type { RequestFailureReason } from '../../../raft/failureReasons.ts';
-import type { NodeId } from '../../../raft/types.ts';
+import type { LogIndex, NodeId } from '../../../raft/types.ts';
 import { WRITE_FAILED } from '../../../trace/diskCommand.ts';
 import type { Frame, NodeFrame } from '../../contract/frame.ts';
-import type { EntryPosition, TrackedCommand } from '../../contract/userActions.ts';
-import { currentLeader, entryCommitStatus, findNode, lastLogIndex, mayShowPredictions, termAt } from '../clusterFacts.ts';
+import type { EntryPosition, InstalledSnapshot, TrackedCommand } from '../../contract/userActions.ts';
+import {
+  currentLeader,
+  entryCommitStatus,
+  findNode,
+  lastDiscardedIndex,
+  lastLogIndex,
+  mayShowPredictions,
+  termAt,
+} from '../clusterFacts.ts';
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { listPartitionGroups, partitionFromCuts } from '../partitionGroups.ts';
 import { reachablePeers } from '../../../trace/whoLeads.ts';
@@ -26,12 +34,27 @@ export type FaultResult =
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
-  /** The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can send them. */
-  | { readonly kind: 'catchingUp'; readonly node: NodeId; readonly missing: number; readonly from: NodeId | null }
+  /**
+   * The node was restarted or resumed, and lacks `missing` of the entries committed before that. `from` is a leader that can bring it
+   * up to date. `discarded` is the first of those entries if that leader no longer has it.
+   */
+  | {
+      readonly kind: 'catchingUp';
+      readonly node: NodeId;
+      readonly missing: number;
+      readonly from: NodeId | null;
+      readonly discarded: LogIndex | null;
+    }
   /** The node was restarted or resumed. `back` means that it had missed no committed entry, and `saving` that it has them only in memory. */
-  | { readonly kind: 'back' | 'saving' | 'caughtUp'; readonly node: NodeId }
+  | { readonly kind: 'back' | 'saving'; readonly node: NodeId }
+  | { readonly kind: 'caughtUp'; readonly node: NodeId; readonly snapshots: readonly InstalledSnapshot[] }
   /** Of the running nodes, those in `missed` lacked a committed entry when the network healed, and those in `behind` haven't saved it. */
-  | { readonly kind: 'healed'; readonly missed: readonly NodeId[]; readonly behind: readonly NodeId[] };
+  | {
+      readonly kind: 'healed';
+      readonly missed: readonly NodeId[];
+      readonly behind: readonly NodeId[];
+      readonly snapshots: readonly InstalledSnapshot[];
+    };
 
 export type GivingUpReason = Extract<RequestFailureReason, { kind: 'silent' | 'tooFarBehind' | 'targetTooSlow' | 'targetLeft' }>;
 
@@ -88,9 +111,11 @@ function lossResult({ network, nodes, deadLinks = [] }: Frame, { command }: Trac
     : { kind: 'loss', probability: 1, hasDuplicates: false };
 }
 
-function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: TrackedCommand): FaultResult {
+function returnResult(frame: Frame, node: NodeFrame, latest: TrackedCommand): FaultResult {
+  const { committed, behind } = latest;
   if (committed === null || !behind.includes(node.id)) return { kind: 'back', node: node.id };
-  if (hasCommittedEntry(node, committed)) return { kind: hasSavedEntry(node, committed) ? 'caughtUp' : 'saving', node: node.id };
+  if (hasSavedEntry(node, committed)) return { kind: 'caughtUp', node: node.id, snapshots: snapshotsOf([node], latest) };
+  if (hasCommittedEntry(node, committed)) return { kind: 'saving', node: node.id };
   let matched = Math.min(lastLogIndex(node), committed.index - 1);
   while (matched > 0 && entryCommitStatus(frame, node, matched) !== 'committed') matched -= 1;
   const leader = currentLeader(frame);
@@ -99,17 +124,24 @@ function returnResult(frame: Frame, node: NodeFrame, { committed, behind }: Trac
     leader.currentTerm >= node.currentTerm &&
     hasCommittedEntry(leader, committed) &&
     reachablePeers(frame, leader).includes(node);
-  return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null };
+  const discarded = canSend && matched < lastDiscardedIndex(leader) ? matched + 1 : null;
+  return { kind: 'catchingUp', node: node.id, missing: committed.index - matched, from: canSend ? leader.id : null, discarded };
 }
 
-function healResult(frame: Frame, { committed, behind, hadCuts }: TrackedCommand): FaultResult {
+function healResult(frame: Frame, latest: TrackedCommand): FaultResult {
+  const { committed, behind, hadCuts } = latest;
   if (!hadCuts) return { kind: 'nothingToHeal' };
   const missed = frame.nodes.filter((node) => behind.includes(node.id) && isRunningMember(frame, node));
   return {
     kind: 'healed',
     missed: missed.map(({ id }) => id),
     behind: missed.filter((node) => committed !== null && !hasSavedEntry(node, committed)).map(({ id }) => id),
+    snapshots: snapshotsOf(missed, latest),
   };
+}
+
+function snapshotsOf(nodes: readonly NodeFrame[], { snapshots }: TrackedCommand): InstalledSnapshot[] {
+  return nodes.flatMap(({ id }) => snapshots?.[id] ?? []);
 }
 
 function hasCommittedEntry(node: NodeFrame, { index, term }: EntryPosition): boolean {

@@ -166,8 +166,8 @@ export const outcomeClaims: Readonly<Record<string, Check>> = {
   '@ ha(?:s|ve) caught up.': (run, list) =>
     (cameBack(run, list) || (isHealed(run) && listsMembers(run, list, missedAndUp(run)))) &&
     ids(list).every((id) => action(run).lacking.includes(id) && hasSavedMissed(run, id)),
-  'It now has every entry that was committed before it came back.': (run) => missing(run, subject(run)) === 0,
-  '(?:It|They) now ha(?:s|ve) every entry that was committed before the network healed.': (run) =>
+  'It now has everything that was committed before it came back.': (run) => missing(run, subject(run)) === 0,
+  '(?:It|They) now ha(?:s|ve) everything that was committed before the network healed.': (run) =>
     missedAndUp(run)[hasChangedVoters(run) ? 'some' : 'every']((id) => missing(run, id) === 0),
   'The network has healed.': isHealed,
   'The network has healed, but @ (?:is|are) still behind.': (run, list) =>
@@ -323,6 +323,7 @@ const leaderState = (run: Witness) => assertDefined(run.node(newestLeader(run)).
 const repliesToLeader = (run: Witness, id: string) => run.peersOf(newestLeader(run)).includes(id);
 const hasGivenUp = (run: Witness, id: string, ...reasons: string[]) =>
   run.simulation.requests.some(({ to, reason }) => to === id && reasons.includes(reason?.kind ?? ''));
+const snapshotIndexOf = (run: Witness, id: string) => (run.node(id).node ?? run.node(id).disk).log.snapshotIndex;
 const getsSnapshot = (run: Witness, id: string) => repliesToLeader(run, id) && leaderState(run).progress[id]?.state === 'snapshot';
 
 /** The sentences that take other options, a handover, or a change of the network or a disk. */
@@ -353,6 +354,13 @@ const settingClaims: Readonly<Record<string, Check>> = {
   '@ can’t reply, so @ waits for up to an election timeout.': (run, id) => !repliesToLeader(run, id),
   '@ gets the snapshot through #(?:: # of # characters)?.': (run, id, index) =>
     getsSnapshot(run, id) && leaderState(run).progress[id]?.snapshotIndex === count(index),
+  'The leader, @, has discarded entry #, which @ needs next.': (run, leader, index, id) =>
+    hasRole(run, leader, 'leader') &&
+    snapshotIndexOf(run, leader) >= count(index) &&
+    run.committed.length - run.countMissing(id, run.committed) === count(index) - 1,
+  'It can only send a snapshot instead.': (run) => repliesToLeader(run, subject(run)),
+  '@ had discarded old entries, so it sent @ a snapshot up to entry # instead.': (run, from, id, index) =>
+    run.elections.some(({ node }) => node === from) && snapshotIndexOf(run, id) >= count(index),
   '@ get a snapshot.': (run, list) => ids(list).every((id) => getsSnapshot(run, id)),
   'A full disk stops a node at its next write, so free up space on @.': (run, list) =>
     ids(list).every((id) => run.node(id).diskMode === 'full'),
