@@ -65,6 +65,18 @@ describe('findCommitBlocker', () => {
     expect(findCommitBlocker(makeFrame([leader, ...rest]), 'leader')).toEqual({ kind: 'copies', missing: 2 });
   });
 
+  it.each([
+    ['S1 S2 S3 S4', 2],
+    ['S1 S4 S5', 2],
+    ['S3 S4 S5', 2],
+    ['S4 S5', 3],
+  ])('counts the copies that both majorities need while the voters S1 S2 S3 change to %s', (next, missing) => {
+    const config = { voters: next.split(' '), votersOutgoing: ['S1', 'S2', 'S3'], learners: [] };
+    const leader = leaderS1({ config, entries: makeEntries([2]), durableIndex: 1 });
+    const rest = ['S2', 'S3', 'S4', 'S5'].map((id) => makeNodeFrame(id, { config }));
+    expect(findCommitBlocker(makeFrame([leader, ...rest]), 'leader')).toEqual({ kind: 'copies', missing });
+  });
+
   it('counts an unacknowledged copy as missing in the leader view, but not in the disks view', () => {
     const leader = leaderS1({ entries: makeEntries([2]), progress: { S2: match(0), S3: match(0) } });
     const frame = makeFrame([leader, makeNodeFrame('S2', { entries: makeEntries([2]), durableIndex: 1 }), makeNodeFrame('S3')]);

@@ -70,11 +70,12 @@ export function findCommitBlocker(frame: Frame, view: ReplicaCountingMode): Comm
   }
   const copies = votersHoldingEntry(frame, next, view);
   const holders = votersOf(frame).filter((_, i) => copies[i]);
-  // In a joint configuration, the old and the new voters each need their own majority (paper §6).
-  const missing = voterSetsOf(leader.config, leader).map(
-    ({ voters, majority }) => majority - holders.filter(({ id }) => voters.includes(id)).length,
-  );
-  return { kind: 'copies', missing: Math.max(0, ...missing), ...(next > commit + 1 ? { of: next } : {}) };
+  const holds = (voter: NodeId) => holders.some(({ id }) => id === voter);
+  // In a joint configuration, the old and the new voters each need their own majority (paper §6). Only a copy on a node that is in
+  // both sets counts towards both.
+  const [first = 0, second = 0] = countVotes(leader.config, holds, leader).halves.map(({ majority, have }) => majority - have);
+  const inBoth = leader.config.votersOutgoing.filter((id) => leader.config.voters.includes(id) && !holds(id)).length;
+  return { kind: 'copies', missing: Math.max(0, first, second, first + second - inBoth), ...(next > commit + 1 ? { of: next } : {}) };
 }
 
 /**
