@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../../base/assert.ts';
 import { describeEvent } from '../../../i18n/en/events/describeEvent.ts';
+import { membershipActionWords } from '../../../i18n/en/membershipActionWords.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { suggestWhyQuestion } from '../../../session/facts/suggestions.ts';
@@ -67,6 +68,13 @@ it.each([
   expect(player.text.body).toMatch(/S\d leads term \d\.$/);
   player.page.applyUpdate(await player.page.engine.seekEvent(before.event, before.time));
   expect(player.text).toEqual(before.text);
+});
+
+it('names the controls that add a new node', async () => {
+  const player = await Player.start();
+  await player.give({ type: 'addNode', node: 'S6' });
+  const { voter, learner } = membershipActionWords.labels;
+  expect(why(player, 'S6')).toContain(`choose ${voter} or ${learner}`);
 });
 
 it('mentions the step-down under a write that was made meanwhile', async () => {
