@@ -49,6 +49,8 @@ export interface ClusterState {
   readonly title: string | null;
   /** The run's narration. Null if the run has none, as in free play. */
   readonly story: RunStory | null;
+  /** True while a comparison shows its own text in place of the story. Playback then ignores the story's stops. */
+  readonly isStoryHidden?: boolean;
   readonly frame: Frame;
   readonly events: readonly TraceEvent[];
   /** Each node's status, role and term before the first of `events`, followed by every later change in order. */

@@ -1,10 +1,12 @@
 /** DOM tests of comparing two clusters. */
 import { screen, within } from '@testing-library/dom';
 import { describe, expect, it } from 'vitest';
+import type { PageController } from '../../session/contract/page.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
 import { chooseFromFind, clickIn, user } from './support/input.ts';
 import { openPage, settleAfter } from './support/page.tsx';
+import { passTimeUntil } from './support/time.ts';
 
 const DIALOG = 'Compare with a second cluster';
 
@@ -128,4 +130,48 @@ it('says which sections of its options are the dissertation’s', async () => {
   const text = textOf(await findDialog(DIALOG));
   expect(text).toContain('. dissertation §9.6');
   expect(text).toContain('. §5.3');
+});
+
+/** Opens the story of a known bug, and compares it with a cluster that lacks the bug. */
+async function compareWithoutBug() {
+  const opened = await openPage({ address: '#bug=keeps-old-keys' });
+  await user.keyboard('v');
+  const dialog = await findDialog(DIALOG);
+  await clickIn(dialog, /^Bug: keeps-old-keys/, 'switch');
+  await user.click(within(dialog).getByText('Compare'));
+  return opened;
+}
+
+describe('playback stops at the end of a chapter only if the story is shown', () => {
+  /** Plays from just before the end of the first chapter, and returns how many events after it playback stops. */
+  async function playOverChapterEnd(page: PageController): Promise<number> {
+    const end = page.first.store.getState().story?.chapters[0]?.until ?? { event: 0, time: 0 };
+    page.first.seekEvent(end.event - 1);
+    page.setSpeed(1);
+    await settleAfter(Promise.resolve());
+    page.play();
+    await passTimeUntil(() => !page.store.getState().playing);
+    return page.first.store.getState().frame.eventCount - end.event;
+  }
+
+  it('not in a comparison that the user has started, but again after it', async () => {
+    const { page } = await compareWithoutBug();
+    await user.keyboard('{PageDown}');
+    expect(page.store.getState().playing).toBe(false);
+    expect(await playOverChapterEnd(page)).toBeGreaterThan(0);
+    expect(textOf(screen.getByRole('region', { name: 'Comparison' }))).toContain('State Machine Safety');
+    await clickIn(topBar(), 'Leave');
+    expect(await playOverChapterEnd(page)).toBe(0);
+  });
+
+  it('in the presenter, which shows the story beside any comparison', async () => {
+    const { page } = await compareWithoutBug();
+    await user.keyboard('{Shift>}P{/Shift}');
+    expect(await playOverChapterEnd(page)).toBe(0);
+  });
+
+  it('in a built-in comparison', async () => {
+    const { page } = await openPage({ address: '#comparison=pre-vote' });
+    expect(await playOverChapterEnd(page)).toBe(0);
+  });
 });

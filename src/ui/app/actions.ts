@@ -149,6 +149,10 @@ function undoOrRedo(page: PageController, by: -1 | 1): void {
   else page.redo();
 }
 
+function isStoryShown(state: ClusterState): boolean {
+  return hasStoryToShow(state) && !state.isStoryHidden;
+}
+
 const timeActions: readonly PageAction[] = [
   {
     id: 'toggle',
@@ -182,7 +186,7 @@ const timeActions: readonly PageAction[] = [
     group: 'time',
     keys: ['PageDown'],
     keysLabel: 'PgDn',
-    when: hasStoryToShow,
+    when: isStoryShown,
     run: ({ page }) => goToNextChapter(page),
   },
   {
@@ -190,7 +194,7 @@ const timeActions: readonly PageAction[] = [
     group: 'time',
     keys: ['PageUp'],
     keysLabel: 'PgUp',
-    when: hasStoryToShow,
+    when: isStoryShown,
     run: ({ page }) => goToPreviousChapter(page),
   },
   { id: 'undo', group: 'time', keys: ['Mod+z'], run: ({ page }) => undoOrRedo(page, -1) },

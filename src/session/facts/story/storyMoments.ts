@@ -12,6 +12,9 @@ import { latestViolation, shouldPauseForViolation } from '../brokenInvariants.ts
 /** The fields of a frame that locate the cursor. */
 type FramePosition = Pick<Frame, 'eventCount' | 'time'> & Partial<Pick<Frame, 'nextEventAt'>>;
 
+/** The fields of a cluster's state that decide where playback stops. */
+type StoryStopState = Pick<ClusterState, 'story' | 'frame' | 'isStoryHidden'>;
+
 /**
  * Returns whether playback is at or after `moment`, a position in a story (a narrated run).
  *
@@ -101,10 +104,10 @@ export function narrationUpToCursor({ story, frame }: Pick<ClusterState, 'story'
 
 /**
  * Returns the next position at which playback of a story (a narrated run) stops automatically: the end of a chapter or of the
- * story. Null if none lies ahead.
+ * story. Null if none lies ahead, or the story is hidden.
  */
-export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' | 'frame'>): StoryPlaybackPosition | null {
-  if (story === null || !isRunFollowingStory(story, frame)) return null;
+export function findNextStoryPause({ story, frame, isStoryHidden }: StoryStopState): StoryPlaybackPosition | null {
+  if (story === null || isStoryHidden || !isRunFollowingStory(story, frame)) return null;
   return [...story.chapters.map(({ until }) => until), story.end].find((moment) => !hasPlaybackReachedMoment(frame, moment)) ?? null;
 }
 
@@ -113,9 +116,11 @@ export function findNextStoryPause({ story, frame }: Pick<ClusterState, 'story' 
  * have stopped: the end of a chapter or of the story, or an invariant violation. Null if playback continues. The simulation may
  * already have passed that position; the extra events then stay recorded, to be played later.
  */
-export function findPassedPausePoint(before: Pick<ClusterState, 'story' | 'frame'>, frame: Frame): StoryPlaybackPosition | null {
+export function findPassedPausePoint(before: StoryStopState, frame: Frame): StoryPlaybackPosition | null {
   const stop = findNextStoryPause(before);
   const storyStop = stop !== null && hasPlaybackReachedMoment(frame, stop) ? stop : null;
+  // A lesson withholds its verdicts even while it is hidden, so nothing would explain a stop.
+  if (before.isStoryHidden && frame.hidesConclusions) return null;
   // The text of a lesson's step describes its whole segment.
   if ((stop !== null && isLessonRun(before)) || !shouldPauseForViolation(before.frame, frame)) return storyStop;
   const latest = latestViolation(frame);

@@ -2,7 +2,7 @@
 // played freely.
 
 import { ArrowLeft, ChevronDown, ChevronUp, PanelBottom } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useState } from 'react';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { Button } from '../../components/Button.tsx';
 import type { MenuEntry } from '../../components/menuEntry.ts';
@@ -44,6 +44,15 @@ function useTimeBarHeight(second: ClusterHandle): number {
   return useHasOwnSteps(second) ? 172 : 160;
 }
 
+/** Keeps playback from stopping at the chapters of a story while this mode is on screen without it. */
+function useStoryHidden(isStoryHidden: boolean): void {
+  const { store } = usePage().first;
+  useLayoutEffect(() => {
+    store.setState({ isStoryHidden });
+    return () => store.setState({ isStoryHidden: false });
+  }, [store, isStoryHidden]);
+}
+
 export function ComparisonMode() {
   const second = usePageState((state) => state.second);
   useStoryRemovalOnClose();
@@ -75,6 +84,7 @@ function ComparisonFrame({ second, onDownloadB }: { second: ClusterHandle; onDow
   const hasForm = usePartShown('side') && everything;
   const view = useStory();
   const story = useIsBuiltInComparison(second) ? view : null;
+  useStoryHidden(story === null);
   const [showsAllMetrics, setShowsAllMetrics] = useState(false);
   const toggleMetrics = (): void => setShowsAllMetrics(!showsAllMetrics);
   const showsVerdicts = useHasOwnSteps(second) && !showsAllMetrics;
