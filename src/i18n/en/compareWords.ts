@@ -29,6 +29,7 @@ export const clusterComparisonWords = {
   },
   panel: {
     heading: (subject: string) => `What differs: ${subject}`,
+    bug: (letter: string, name: string, does: string) => `Only ${letter} starts with the bug ${name}: a node ${does}.`,
     note: 'Both clusters have the same seed and the same nodes. Whatever you do happens in both.',
     change: 'Change the comparison…',
     atLeaders: (write: string, leaders: readonly string[]) => `${write} at ${leaders.join(', ')}`,

@@ -175,3 +175,12 @@ describe('playback stops at the end of a chapter only if the story is shown', ()
     expect(await playOverChapterEnd(page)).toBe(0);
   });
 });
+
+it('describes each bug that only one cluster has', async () => {
+  const { page } = await compareWithoutBug();
+  const column = () => textOf(screen.getByRole('region', { name: 'Comparison' }));
+  expect(column()).toContain('Only A starts with the bug keeps-old-keys: a node keeps keys that a snapshot no longer has.');
+  await settleAfter(page.compare({ bugs: ['keeps-old-keys', 'votes-blindly'] }));
+  expect(column()).toContain('Only B starts with the bug votes-blindly: a node ');
+  expect(column()).not.toContain('the bug keeps-old-keys');
+});
