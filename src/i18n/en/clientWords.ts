@@ -6,9 +6,8 @@ import type { ClientId, DictCommand, LogIndex, NodeId } from '../../raft/types.t
 import type { PredictedClientReply } from '../../session/facts/requestAttempts.ts';
 import type { InvalidDictWriteRefusal } from '../../trace/command.ts';
 import type { RequestRecord } from '../../trace/event.ts';
-import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { plainText } from '../text.ts';
-import { formatMs } from './nouns.ts';
+import { formatAtTime, formatMs } from './nouns.ts';
 import { formatClientRequest } from './requestLabels.ts';
 import { describeCommandRefusal, describeRequestFailure } from './refusals.ts';
 
@@ -130,7 +129,7 @@ export const clientRequestFormWords = {
   byHand: 'Requests sent by hand',
   show: 'Show the recent requests',
   recent: 'Recent requests, newest first',
-  whereAndWhen: (node: NodeId, at: number) => `to ${node} at ${formatMsAsSeconds(at)} s`,
+  whereAndWhen: (node: NodeId, at: number | null) => `to ${node}${formatAtTime(at)}`,
   follow: { label: 'Follow the redirect', detail: 'If a node refuses and names the leader, the client asks the leader.' },
   ask: (node: NodeId) => `Ask ${node}`,
   retry: 'Retry',

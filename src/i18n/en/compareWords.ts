@@ -1,5 +1,5 @@
 /** Defines the messages for comparing two clusters side by side: the setup dialog, the panel, and the table of metrics. */
-import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { AppliedValue, ClusterVerdict } from '../../session/facts/clusterOutcome.ts';
 import type { ComparedMetric, SetupDifferences, ComparisonMetricId, ComparisonMetricValue } from '../../session/facts/comparedMetrics.ts';
 import type { EngineRefusalReason } from '../../session/contract/refusalReason.ts';
@@ -11,6 +11,7 @@ import { plainText } from '../text.ts';
 import { raftOptionWords } from './runWords.ts';
 import { describeCommandRefusal } from './refusals.ts';
 import { bugsOfNodes } from '../../trace/nodeOverrides.ts';
+import { formatAtTime } from './nouns.ts';
 
 export const clusterComparisonWords = {
   dialog: {
@@ -36,8 +37,8 @@ export const clusterComparisonWords = {
     downloadB: 'Download B',
     onlyInA: 'Only in A',
     command: (command: RunCommand) => describeRunCommand(command),
-    refused: (time: number, reason: EngineRefusalReason) =>
-      `at ${formatMsAsSeconds(time)} s. In B: ${plainText(describeCommandRefusal(reason))}`,
+    refused: (time: number | null, reason: EngineRefusalReason) =>
+      `${formatAtTime(time)}. In B: ${plainText(describeCommandRefusal(reason))}`,
     before: (count: number) => `and ${count} before.`,
   },
   /** For clusters that differ in their steps. */

@@ -11,7 +11,7 @@ import type { VoterSet, MembershipStatus } from '../../session/facts/members/mem
 import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
-import { pluralize, countWithNoun, nodes } from './nouns.ts';
+import { formatAtTime, pluralize, countWithNoun, nodes } from './nouns.ts';
 
 // The text of one cell.
 
@@ -139,8 +139,10 @@ export const logMatrixWords = {
   columnIndex: (index: LogIndex, wide: boolean) => (wide ? `entry ${index}` : String(index)),
   /** Says when a node deleted the entries that are shown struck out. */
   deletedAt: (times: readonly VirtualMs[]) => `deleted at ${[...new Set(times.map((time) => formatMsAsSeconds(time)))].join(', ')} s`,
-  deletedTitle: (node: NodeId, { index, term, command }: Entry, time: VirtualMs) =>
-    `${node}, former entry ${index}, term ${term}: ${formatLogEntryCommand(command)}\ndeleted at ${formatMsAsSeconds(time)} s`,
+  /** Replaces `deletedAt` in a manual run. */
+  deleted: 'deleted',
+  deletedTitle: (node: NodeId, { index, term, command }: Entry, time: VirtualMs | null) =>
+    `${node}, former entry ${index}, term ${term}: ${formatLogEntryCommand(command)}\ndeleted${formatAtTime(time)}`,
   key: 'Key',
   configKey,
   /** The legend's labels. */

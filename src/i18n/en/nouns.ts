@@ -163,6 +163,11 @@ export function formatTimelinePosition(axis: TimelineAxis, at: number): string {
   return axis === 'time' ? `${formatMsAsSeconds(at)} s` : `event ${Math.round(at)}`;
 }
 
+/** Formats the end of a phrase, ` at 12.480 s`. It is empty if `time` is null, as it is in a manual run. */
+export function formatAtTime(time: number | null): string {
+  return time === null ? '' : ` at ${formatMsAsSeconds(time)} s`;
+}
+
 // Counts of votes and copies, compared with the majority (paper §5.2 and §6).
 
 /**

@@ -56,7 +56,8 @@ function columnFooter(column: Pick<NodeKeyValueColumn, 'down' | 'wrong' | 'behin
 
 export const printedHandoutWords = {
   untitled: 'A Raft cluster',
-  now: (time: number, event: number) => `The logs at ${formatTimelinePosition('time', time)}, after event ${event}`,
+  now: (time: number | null, event: number) =>
+    `The logs ${time === null ? '' : `at ${formatTimelinePosition('time', time)}, `}after event ${event}`,
   role: (role: Role, old: boolean) => (old ? 'old leader' : roleWord(role)),
   status: { down: 'down', paused: 'frozen' },
   marks: 'Marks',

@@ -74,8 +74,8 @@ const lessonWords = {
   /** Labels for the markers that show in the picture what a goal requires. */
   goal: { leader: 'goal: leader', down: 'goal: down', entry: 'goal', committed: 'goal: committed' },
   /** Labels the entries that a log has lost. They are drawn after the log's end, so the label gives their indexes. */
-  gone: (first: number, last: number, until: VirtualMs) =>
-    `${first === last ? `was entry ${first}` : `were ${first}–${last}`} until ${formatMsAsSeconds(until)}`,
+  gone: (first: number, last: number, until: VirtualMs | null) =>
+    `${first === last ? `was entry ${first}` : `were ${first}–${last}`}${until === null ? '' : ` until ${formatMsAsSeconds(until)}`}`,
   of: 'of',
   /** Shown for a goal that was reached but no longer holds. */
   was: 'This was true earlier, but isn’t any more.',

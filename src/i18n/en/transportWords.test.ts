@@ -16,9 +16,10 @@ test('explains playback speeds in a sentence and formats wall-clock durations', 
 });
 
 test('a branch’s label gives its first command, its fork time and its end time', () => {
-  expect(branchLine({ begunBy: null, id: 0, partedAt: 0, endTime: 12_480 }, 1)).toMatchInlineSnapshot(`"main, until 12.480 s"`);
-  const crash = { begunBy: { type: 'crash', node: 'S1' }, id: 1, partedAt: 11_200, endTime: 13_000 } as const;
-  expect(branchLine(crash, 1)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s"`);
-  expect(branchLine(crash, 2)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s (2)"`);
+  const main = { begunBy: null, id: 0, partedAt: 0, partedAfter: 0, endTime: 12_480, endEvents: 9 };
+  expect(branchLine(main, 1, true)).toMatchInlineSnapshot(`"main, until 12.480 s"`);
+  const crash = { ...main, begunBy: { type: 'crash', node: 'S1' }, id: 1, partedAt: 11_200, endTime: 13_000 } as const;
+  expect(branchLine(crash, 1, true)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s"`);
+  expect(branchLine(crash, 2, true)).toMatchInlineSnapshot(`"crash S1 at 11.200 s, until 13.000 s (2)"`);
   expect(playbackWords.branch({ begunBy: { type: 'crash', node: 'S1', reason: 'gone' }, id: 1 })).toBe('S1 stops');
 });

@@ -76,11 +76,12 @@ function branchName({ id, begunBy }: BranchName): string {
 
 /**
  * Describes a branch for the menu: `main, until 12.480 s`, or `crash S1 at 11.200 s, until 13.000 s`. `repeat` numbers branches
- * that would otherwise have the same text.
+ * that would otherwise have the same text. A manual run has event numbers in place of the times.
  */
-function branchLine(branch: Pick<RunBranchInfo, 'id' | 'begunBy' | 'partedAt' | 'endTime'>, repeat: number): string {
-  const parted = branch.id === 0 ? '' : ` at ${formatMsAsSeconds(branch.partedAt)} s`;
-  return `${branchName(branch)}${parted}, until ${formatMsAsSeconds(branch.endTime)} s${repeat === 1 ? '' : ` (${repeat})`}`;
+function branchLine(branch: RunBranchInfo, repeat: number, isTimed: boolean): string {
+  const parted = isTimed ? `at ${formatMsAsSeconds(branch.partedAt)} s` : `after event ${branch.partedAfter}`;
+  const end = isTimed ? `${formatMsAsSeconds(branch.endTime)} s` : `event ${branch.endEvents}`;
+  return `${branchName(branch)}${branch.id === 0 ? '' : ` ${parted}`}, until ${end}${repeat === 1 ? '' : ` (${repeat})`}`;
 }
 
 /** Formats a playback speed as a factor: `1/20×`, `2.5×`, `max`. */

@@ -64,9 +64,13 @@ export function metricsCacheKey(frame: Frame): string {
   return JSON.stringify(ids.map((id) => metricReaders[id](frame)));
 }
 
-/** Returns the rows of the comparison table: every metric for both clusters, and whether the values differ. */
+/**
+ * Returns the rows of the comparison table: every metric for both clusters, and whether the values differ. A manual run
+ * has no row for a duration, because its clock doesn't advance by itself.
+ */
 export function compareMetrics(a: Frame, b: Frame): ComparedMetric[] {
-  return ids.map((id) => {
+  const shown = ids.filter((id) => id !== 'leaderless' || a.network.mode === 'timed');
+  return shown.map((id) => {
     const [left, right] = [metricReaders[id](a), metricReaders[id](b)];
     return { id, a: left, b: right, differs: comparableValue(left) !== comparableValue(right) };
   });

@@ -14,6 +14,7 @@ import { RunAnnouncement } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { openDialog } from '../../state/uiStore.ts';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { ClientForm } from './ClientForm.tsx';
 import { type ClientBarState, useClientBarState } from './useClientBarState.ts';
 import requestsStyles from './Requests.module.css';
@@ -136,9 +137,10 @@ function NewestRequestSummary({ request }: { request: RequestRecord }) {
   const index = useClusterState((state) => logIndexOfRequest(request, state.events));
   const repeated = useClusterState((state) => wasDeduplicated(request, index, state.events));
   const { state, tookMs } = summarizeClientRequest(request);
+  const isTimed = useIsTimed();
   const command = words.asked(request);
   const outcome = `${words.outcome(request, index)}${repeated ? words.notAgain : ''}`;
-  const whole = [command, outcome, words.took(tookMs)].filter((part) => part !== '').join(' · ');
+  const whole = [command, outcome, words.took(isTimed ? tookMs : null)].filter((part) => part !== '').join(' · ');
   return (
     <>
       <RequestStateIcon state={state} />

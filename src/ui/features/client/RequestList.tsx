@@ -4,6 +4,7 @@ import { logIndexOfRequest, summarizeClientRequest } from '../../../session/fact
 import { Switch } from '../../components/Field.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { useAllWords } from '../../state/language.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { RedirectButton, RequestStateIcon, RetryMenu, wasDeduplicated } from './ClientBar.tsx';
 import styles from './Requests.module.css';
 import { type ClientBarState, useClientBarState } from './useClientBarState.ts';
@@ -38,6 +39,7 @@ export function UserSentRequestsSection() {
 function RecentRequests({ client }: { client: ClientBarState }) {
   const words = useAllWords().client;
   const { store } = useCluster();
+  const isTimed = useIsTimed();
   // Subscribe to the predicted replies too, because they can change while the requests stay the same.
   useClusterState((now) => client.requests.slice(-MAX_LISTED_REQUESTS).map((request) => predictClientReply(request, now)?.kind), 'shallow');
   const state = store.getState();
@@ -56,7 +58,7 @@ function RecentRequests({ client }: { client: ClientBarState }) {
             <span className={styles.command} title={command}>
               {command.slice(0, 80)}
             </span>
-            <span className={styles.asked}>{words.whereAndWhen(request.to, request.submittedAt)}</span>
+            <span className={styles.asked}>{words.whereAndWhen(request.to, isTimed ? request.submittedAt : null)}</span>
             <span className={styles.outcome}>
               {words.outcome(request, index)}
               {wasDeduplicated(request, index, events) && words.fromSession}
@@ -64,7 +66,7 @@ function RecentRequests({ client }: { client: ClientBarState }) {
               <RedirectButton request={request} to={story.redirect} client={client} />
             </span>
             <span className={styles.took}>
-              {words.took(story.tookMs)}
+              {isTimed && words.took(story.tookMs)}
               <RetryMenu request={request} client={client} />
             </span>
           </li>

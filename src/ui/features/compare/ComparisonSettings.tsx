@@ -8,6 +8,7 @@ import type { ClusterSetup } from '../../../trace/run.ts';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { translateToPageLanguage, useLazyDialogWords } from '../../state/language.tsx';
 import { useClusterState, useGivenClusterState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { useComparisonLabels } from './useComparison.ts';
 import styles from './ComparisonSettings.module.css';
 
@@ -51,6 +52,7 @@ export function RefusedCommands({ second }: { second: ClusterHandle }) {
   const words = useLazyDialogWords().compare.panel;
   const refused = useGivenClusterState(second, (state) => state.derived?.refused ?? []);
   const now = useClusterState((state) => state.frame.moment.commands);
+  const isTimed = useIsTimed();
   const refusedSoFar = refused.filter(({ index }) => index < now);
   if (refusedSoFar.length === 0) return null;
   return (
@@ -59,7 +61,8 @@ export function RefusedCommands({ second }: { second: ClusterHandle }) {
       <ul>
         {refusedSoFar.slice(-MAX_REFUSALS_SHOWN).map(({ index, time, command, reason }) => (
           <li key={index}>
-            <b>{words.command(command)}</b> {words.refused(time, reason)}
+            <b>{words.command(command)}</b>
+            {words.refused(isTimed ? time : null, reason)}
           </li>
         ))}
       </ul>

@@ -7,6 +7,7 @@ import type { EventId } from '../../../trace/ids.ts';
 import { useCluster, usePageState } from '../../state/PageProvider.tsx';
 import { useMediaQuery } from '../../state/layoutStore.ts';
 import { useAllWords } from '../../state/language.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { HandoutKey, HandoutLogs, picturesPerRow } from './HandoutLogs.tsx';
 import styles from './Handout.module.css';
 
@@ -21,6 +22,7 @@ export function Handout() {
 function HandoutSheet() {
   const { store } = useCluster();
   const isCompared = usePageState(({ second }) => second !== null);
+  const isTimed = useIsTimed();
   const { handout: words, story: storyWords } = useAllWords();
   useLightTheme();
   const state = store.getState();
@@ -28,7 +30,7 @@ function HandoutSheet() {
   const printedStory = story !== null && isRunFollowingStory(story, frame) && story.chapters.length > 0 ? story : null;
   const pictures: readonly { event: EventId; letter: string | null; name: string; text: readonly string[] }[] =
     printedStory === null
-      ? [{ event: frame.eventCount, letter: null, name: words.now(frame.time, frame.eventCount), text: [] }]
+      ? [{ event: frame.eventCount, letter: null, name: words.now(isTimed ? frame.time : null, frame.eventCount), text: [] }]
       : printedStory.chapters.map(({ until, name, text }, i) => ({
           event: until.event,
           letter: storyWords.letter(String.fromCharCode(97 + i)),

@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../raft/types.ts';
 import type { DeletedWrite } from '../../../session/facts/deletedWrites.ts';
 import { useAllWords } from '../../state/language.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { columnX, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { StruckEntry } from './LogRow.tsx';
 import styles from './MatrixRow.module.css';
@@ -33,11 +34,12 @@ interface DeletedEntriesProps {
 /** Renders each deleted entry in the column that it had, and says when it was deleted. */
 export function DeletedEntries({ node, deleted, axis, sizes, belowMarkers }: DeletedEntriesProps) {
   const words = useAllWords().logs;
+  const isTimed = useIsTimed();
   const { left, width, before } = placeDeletedCaption(deleted, axis, sizes);
   return (
     <div role="presentation" className={styles.deleted} style={{ top: sizes.cellHeight + (belowMarkers ? 14 : 7) }}>
       {deleted.map(({ entry, time }) => {
-        const description = words.deletedTitle(node, entry, time);
+        const description = words.deletedTitle(node, entry, isTimed ? time : null);
         return (
           <div
             key={entry.index}
@@ -51,7 +53,7 @@ export function DeletedEntries({ node, deleted, axis, sizes, belowMarkers }: Del
         );
       })}
       <p aria-hidden data-before={before || undefined} style={{ left, width }}>
-        <span>{words.deletedAt(deleted.map(({ time }) => time))}</span>
+        <span>{isTimed ? words.deletedAt(deleted.map(({ time }) => time)) : words.deleted}</span>
       </p>
     </div>
   );

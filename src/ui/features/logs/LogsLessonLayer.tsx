@@ -11,6 +11,7 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useAllWords, useLessonWords } from '../../state/language.tsx';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import type { PredictedLog, LessonAnnotations } from '../../state/highlights.ts';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { columnX, hasRoomForWords, xAfterColumn, type LogColumnRange, type MatrixSizes } from './geometry.ts';
 import { StruckEntry } from './LogRow.tsx';
 import { MAX_REMOVED_ENTRIES, REMOVED_CAPTION_PX, REMOVED_GAP_PX } from './removedEntriesLayout.ts';
@@ -126,6 +127,7 @@ function RemovedEntries({
   const words = useLessonWords();
   const shown = lost.slice(0, MAX_REMOVED_ENTRIES);
   const indexes = lost.map(({ entry }) => entry.index);
+  const isTimed = useIsTimed();
   const { sizes } = matrix;
   return (
     <div
@@ -135,7 +137,7 @@ function RemovedEntries({
       {shown.map(({ entry }) => (
         <StruckEntry key={entry.index} entry={entry} width={sizes.cell} />
       ))}
-      <p>{words.gone(Math.min(...indexes), Math.max(...indexes), lost.at(-1)?.time ?? 0)}</p>
+      <p>{words.gone(Math.min(...indexes), Math.max(...indexes), isTimed ? (lost.at(-1)?.time ?? 0) : null)}</p>
     </div>
   );
 }

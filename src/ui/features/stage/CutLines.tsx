@@ -8,6 +8,7 @@ import { listPartitionGroups, partitionFromCuts } from '../../../session/facts/p
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { VirtualMs } from '../../../trace/ids.ts';
 import { useWords } from '../../state/language.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import {
   allLinks,
   linksCrossedBy,
@@ -41,6 +42,7 @@ const HEALED_LINK_GAP = 30;
 /** Draws the network cuts: long lines across groups of links, and short strokes across single links. */
 export const CutLines = memo(function CutLines({ picture, groups, links, cut, cutTimes, captionPositions }: CutLinesProps) {
   const words = useWords().stage.cut;
+  const isTimed = useIsTimed();
   if (cut.size === 0) return null;
   const byKey = new Map(links.map((link) => [link.key, link]));
   const separatesGroups = (key: string): boolean => {
@@ -56,7 +58,7 @@ export const CutLines = memo(function CutLines({ picture, groups, links, cut, cu
         const times = line.crosses
           .flatMap((key) => byKey.get(key) ?? [])
           .flatMap(({ key, a, b }) => cutTimes.get(key) ?? cutTimes.get(linkKey(b, a)) ?? []);
-        const caption = times.length === 0 ? [title] : [title, words.since(Math.max(...times))];
+        const caption = isTimed && times.length > 0 ? [title, words.since(Math.max(...times))] : [title];
         const place = captionPositions[i] ?? null;
         return (
           <g key={line.crosses.join()}>

@@ -17,7 +17,7 @@ const crash = { type: 'crash', node: 'S1' } as const;
 const branches = [branch(0, null, 0, 12_480), branch(1, crash, 11_200, 13_000), branch(2, crash, 11_200, 13_000)];
 
 test('the branch that is shown is ticked, and equal ones are told apart', () => {
-  const entries = branchMenuEntries({} as PageController, playbackWords, branches, 1);
+  const entries = branchMenuEntries({} as PageController, playbackWords, branches, 1, true);
   expect(entries.map(({ label, checked }) => [label, checked])).toEqual([
     ['main, until 12.480 s', false],
     ['crash S1 at 11.200 s, until 13.000 s', true],
@@ -38,7 +38,7 @@ test('going to a branch can be undone, back to where the cursor stood', () => {
       undo = action.run;
     },
   } as unknown as PageController;
-  const entries = branchMenuEntries(page, playbackWords, branches, 1);
+  const entries = branchMenuEntries(page, playbackWords, branches, 1, true);
   entries[1]?.run();
   expect(calls).toEqual([]);
   entries[0]?.run();

@@ -13,6 +13,7 @@ import type { MenuAction } from '../../components/menuEntry.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import styles from './TimeBarControls.module.css';
 
 /** Renders a button that jumps to the latest simulated point of the run. It appears only while playback is paused in the past. */
@@ -39,6 +40,7 @@ export function BranchMenu() {
   const words = useAllWords().transport;
   const branches = useClusterState((state) => state.frame.branches);
   const current = useClusterState((state) => state.frame.branch);
+  const isTimed = useIsTimed();
   if (branches.length < 2) return null;
   const branch = branches.find(({ id }) => id === current) ?? { id: 0, begunBy: null };
   const label = words.branch(branch);
@@ -46,7 +48,7 @@ export function BranchMenu() {
     <Menu
       label={words.branches}
       align="start"
-      entries={branchMenuEntries(page, words, branches, current)}
+      entries={branchMenuEntries(page, words, branches, current, isTimed)}
       trigger={
         <Button
           look="quiet"
@@ -113,14 +115,15 @@ export function branchMenuEntries(
   words: CoreUiWords['transport'],
   branches: readonly RunBranchInfo[],
   current: number,
+  isTimed: boolean,
 ): MenuAction[] {
   const seen = new Map<string, number>();
   return branches.map((branch) => {
-    const label = words.branchLine(branch, 1);
+    const label = words.branchLine(branch, 1, isTimed);
     const repeats = (seen.get(label) ?? 0) + 1;
     seen.set(label, repeats);
     return {
-      label: words.branchLine(branch, repeats),
+      label: words.branchLine(branch, repeats, isTimed),
       checked: branch.id === current,
       run: () => {
         if (branch.id !== current) switchTo(page, branch);

@@ -1,0 +1,7 @@
+/** Tells views whether a time means anything in the run. */
+import { useClusterState } from './PageProvider.tsx';
+
+/** Returns false in a manual run, which is counted in events because its clock doesn't advance by itself. */
+export function useIsTimed(): boolean {
+  return useClusterState(({ setup }) => setup.network.mode === 'timed');
+}
