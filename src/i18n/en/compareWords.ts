@@ -72,6 +72,7 @@ export const clusterComparisonWords = {
       messages: { label: 'Messages sent', title: 'All messages, the lost ones included' },
       refusals: { label: 'Appends refused', title: 'AppendEntries that a follower refused' },
       rollbacks: { label: 'nextIndex backoffs', title: 'How often a leader moved a nextIndex back' },
+      refusedWrites: { label: 'Writes refused', title: 'Attempts to write that were refused, for example at a node that didn’t lead' },
       committed: { label: 'Entries committed', title: 'The highest index that was ever committed' },
     } satisfies Record<ComparisonMetricId, { label: string; title: string }>,
     value: formatMetric,

@@ -81,6 +81,8 @@ export interface RunMetrics {
   readonly refusals: number;
   /** How often a leader moved a follower's nextIndex back (paper §5.3). */
   readonly rollbacks: number;
+  /** Write requests that were refused. Each attempt of a client counts. */
+  readonly refusedWrites: number;
   /** Total time without a leader that a majority of voters followed. */
   readonly leaderlessMs: VirtualMs;
 }
@@ -91,6 +93,7 @@ export const emptyRunMetrics: RunMetrics = {
   messages: 0,
   refusals: 0,
   rollbacks: 0,
+  refusedWrites: 0,
   leaderlessMs: 0,
 };
 

@@ -28,6 +28,7 @@ export class RunMetricsCounter {
   #messages = 0;
   #refusals = 0;
   #rollbacks = 0;
+  #refusedWrites = 0;
   #highestLeaderTerm: Term = 0;
   #coloredTerms: TermColorSlots | null = null;
   #leaderlessMs: VirtualMs = 0;
@@ -50,6 +51,9 @@ export class RunMetricsCounter {
     this.#lastTime = time;
     // Delivering, delaying or holding a message takes it off the network and puts it back, which sends nothing.
     if (event.removed.length === 0) this.#messages += sent.length;
+    for (const { request, status } of event.replies) {
+      if (status === 'refused' && simulation.requests[request - 1]?.op === 'propose') this.#refusedWrites += 1;
+    }
     // Leadership can only change through commands, errors and certain notes, so most events skip the leader check.
     const disturbed = (kind === 'command' && event.command?.type !== 'propose') || event.error !== null;
     if (disturbed) this.#disturbedAt = time;
@@ -120,6 +124,7 @@ export class RunMetricsCounter {
       messages: this.#messages,
       refusals: this.#refusals,
       rollbacks: this.#rollbacks,
+      refusedWrites: this.#refusedWrites,
       leaderlessMs: this.#leaderlessMs + open,
     };
   }
@@ -138,6 +143,7 @@ export class RunMetricsCounter {
     copy.#messages = this.#messages;
     copy.#refusals = this.#refusals;
     copy.#rollbacks = this.#rollbacks;
+    copy.#refusedWrites = this.#refusedWrites;
     copy.#coloredTerms = this.#coloredTerms;
     copy.#highestLeaderTerm = this.#highestLeaderTerm;
     copy.#leaderlessMs = this.#leaderlessMs;

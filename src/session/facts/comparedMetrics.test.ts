@@ -17,6 +17,7 @@ it('shows every metric of both and marks what differs', () => {
     'messages',
     'refusals',
     'rollbacks',
+    'refusedWrites',
     'committed',
   ]);
   expect(rows.filter(({ differs }) => differs).map(({ id, a, b }) => [id, a, b])).toEqual([
@@ -60,4 +61,8 @@ it('picks the most significant metrics, up to the limit', () => {
 it('leaves out a metric that repeats the values of another', () => {
   expect(keyMetricIds({ rollbacks: 24, refusals: 24 }, { rollbacks: 2, refusals: 2 }, 3)).toEqual(['rollbacks']);
   expect(keyMetricIds({ rollbacks: 24, refusals: 24 }, { rollbacks: 2, refusals: 3 }, 3)).toEqual(['rollbacks', 'refusals']);
+});
+
+it('keeps refused writes whose counts happen to equal those of another metric', () => {
+  expect(keyMetricIds({}, { rollbacks: 1, refusedWrites: 1 }, 3)).toEqual(['rollbacks', 'refusedWrites']);
 });

@@ -17,6 +17,7 @@ export type ComparisonMetricId =
   | 'messages'
   | 'refusals'
   | 'rollbacks'
+  | 'refusedWrites'
   | 'committed';
 
 export type ComparisonMetricValue =
@@ -51,6 +52,7 @@ const metricReaders: Readonly<Record<ComparisonMetricId, (frame: Frame) => Compa
   messages: ({ metrics: { messages } }) => count(messages),
   refusals: ({ metrics: { refusals } }) => count(refusals),
   rollbacks: ({ metrics: { rollbacks } }) => count(rollbacks),
+  refusedWrites: ({ metrics: { refusedWrites } }) => count(refusedWrites),
   committed: (frame) => count(highestCommittedIndex(frame)),
 };
 
@@ -81,6 +83,7 @@ const BY_SIGNIFICANCE: readonly ComparisonMetricId[] = [
   'leaders',
   'term',
   'rollbacks',
+  'refusedWrites',
   'committed',
   'leaderless',
   'elections',
@@ -90,11 +93,11 @@ const BY_SIGNIFICANCE: readonly ComparisonMetricId[] = [
 
 /**
  * Picks up to `limit` metrics that differ between the clusters, the most significant first. A metric with the same two values as
- * an earlier one is left out, because it usually counts the same events.
+ * an earlier one is left out, because it usually counts the same events. No other metric counts refused writes.
  */
 export function pickKeyMetrics(metrics: readonly ComparedMetric[], limit: number): ComparedMetric[] {
   const differing = BY_SIGNIFICANCE.flatMap((id) => metrics.filter((metric) => metric.id === id && metric.differs));
-  const values = differing.map(({ a, b }) => `${comparableValue(a)} ${comparableValue(b)}`);
+  const values = differing.map(({ id, a, b }) => (id === 'refusedWrites' ? id : `${comparableValue(a)} ${comparableValue(b)}`));
   return differing.filter((_, i) => values.indexOf(values[i] ?? '') === i).slice(0, limit);
 }
 

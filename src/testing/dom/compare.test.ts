@@ -184,3 +184,15 @@ it('describes each bug that only one cluster has', async () => {
   expect(column()).toContain('Only B starts with the bug votes-blindly: a node ');
   expect(column()).not.toContain('the bug keeps-old-keys');
 });
+
+it('shows that only one cluster has refused a write', async () => {
+  const { cluster, page } = await openPage();
+  await cluster.open({ nodes: 3, seed: 42 });
+  // PreVote takes one more round trip, so B has no leader yet when the write arrives.
+  await settleAfter(page.stepTo('election'));
+  await cluster.step({ propose: { to: (await cluster.now()).leader ?? '', set: ['x', 'apple'] } });
+  await cluster.step({ run: 300 });
+  await settleAfter(page.compare({ options: { preVote: true } }));
+  expect(page.store.getState().second?.store.getState().frame.requests).toMatchObject([{ status: 'refused', leader: null }]);
+  expect(rowsIn(screen.getByLabelText('Metrics of both clusters'))).toContainEqual(['0', 'Writes refused', '1']);
+});

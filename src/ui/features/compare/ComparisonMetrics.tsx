@@ -42,7 +42,11 @@ export function MetricsTable({ second, limit, titled = false }: MetricsTableProp
   const rows = limit === null ? all : pickKeyMetrics(all, limit);
   const titleClass = titled ? undefined : 'spoken';
   return (
-    <div className={styles.metrics} style={limit === null ? undefined : { height: `calc(${limit} * var(--metric-row))` }}>
+    <div
+      className={styles.metrics}
+      data-full={limit === null || undefined}
+      style={limit === null ? undefined : { height: `calc(${limit} * var(--metric-row))` }}
+    >
       {rows.length === 0 ? (
         <p className={styles.none}>{words.noneDiffers}</p>
       ) : (
