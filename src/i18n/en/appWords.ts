@@ -123,6 +123,8 @@ export const appWords = {
     window: 'The window',
     presentation: 'The presentation',
   },
+  noPanelInComparison: 'A comparison has no room for this view. It is available in runs with one cluster.',
+  ownTimelineInComparison: 'A comparison has its own timeline. This key is for runs with one cluster.',
 };
 
 /** Formats the browser tab's title. The cluster's state comes first, so that it stays visible in a narrow tab. */

@@ -78,7 +78,6 @@ export const frameWords = {
   place: (at: number, of: number) => `${at} of ${of}`,
   /** Marks what shows only the first cluster of a comparison. */
   ofFirstCluster: (name: string) => `${name}, cluster A`,
-  noPanelInComparison: 'A comparison has no room for this view. It is available in runs with one cluster.',
   leave: 'Leave',
   newRun: 'New run',
   newRunTitle: 'New run (N)',

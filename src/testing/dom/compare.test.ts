@@ -2,6 +2,7 @@
 import { screen, within } from '@testing-library/dom';
 import { describe, expect, it } from 'vitest';
 import type { PageController } from '../../session/contract/page.ts';
+import { isPartShown } from '../../ui/state/frameParts.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { findDialog, rowsIn, textOf, topBar } from './support/queries.ts';
 import { chooseFromFind, clickIn, user } from './support/input.ts';
@@ -195,4 +196,15 @@ it('shows that only one cluster has refused a write', async () => {
   await settleAfter(page.compare({ options: { preVote: true } }));
   expect(page.store.getState().second?.store.getState().frame.requests).toMatchObject([{ status: 'refused', leader: null }]);
   expect(rowsIn(screen.getByLabelText('Metrics of both clusters'))).toContainEqual(['0', 'Writes refused', '1']);
+});
+
+it.each([
+  ['L', 'side', 'A comparison has no room for this view.'],
+  ['T', 'timeline', 'A comparison has its own timeline.'],
+] as const)('says why Shift %s does nothing, and keeps the layout', async (key, part, reason) => {
+  const { page } = await openPage();
+  await settleAfter(page.compare({ options: { preVote: true } }));
+  await user.keyboard(`{Shift>}${key}{/Shift}`);
+  expect(textOf(document.body)).toContain(reason);
+  expect(isPartShown(part)).toBe(false);
 });

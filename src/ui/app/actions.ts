@@ -127,12 +127,14 @@ function handleEscape(page: PageController, cluster: ClusterHandle): void {
   else if (isOverlayPageShown()) showOverlayPage(null);
 }
 
-function toggleSidePanel(): void {
-  setPartPreference('side', !isPartShown('side'));
+function toggleSidePanel({ page, words }: PageActionContext): void {
+  if (page.store.getState().second !== null) page.notify('info', words.app.noPanelInComparison);
+  else setPartPreference('side', !isPartShown('side'));
 }
 
-function toggleTimeline(): void {
-  if (layoutStore.getState().phone) showPanel('timeline');
+function toggleTimeline({ page, words }: PageActionContext): void {
+  if (page.store.getState().second !== null) page.notify('info', words.app.ownTimelineInComparison);
+  else if (layoutStore.getState().phone) showPanel('timeline');
   else setPartPreference('timeline', !isPartShown('timeline'));
 }
 

@@ -218,7 +218,7 @@ function spoilerItems(tools: PaletteContext): PaletteItem[] {
 
 /** Opens a panel. A panel that is already open stays open. */
 function reveal({ page, words }: PaletteContext, panel: PanelDefinition): void {
-  if (page.store.getState().second !== null && panel !== timelinePanel) return page.notify('info', words.frame.noPanelInComparison);
+  if (page.store.getState().second !== null && panel !== timelinePanel) return page.notify('info', words.app.noPanelInComparison);
   showOverlayPage(null);
   const isTab = panel !== timelinePanel || layoutStore.getState().phone;
   setPartPreference(isTab ? 'side' : 'timeline', true);
