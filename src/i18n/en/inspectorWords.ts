@@ -12,7 +12,7 @@ import { formatMsAsSeconds, formatMsRange, formatPercent, formatWithCommas } fro
 import { describeNodeOverrides } from './commandWords.ts';
 import { formatLogEntryCommand } from './entryCommandWords.ts';
 import { describeNodeSlowness } from './events/commandEvents.ts';
-import { formatConfigMembers, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
+import { formatAtTime, formatConfigMembers, countWithNoun, formatIndexRange, formatCountdown, readModeWord } from './nouns.ts';
 import type { NodeOverrides } from '../../trace/nodeOverrides.ts';
 
 // Formatting of nodes and times for the inspector.
@@ -78,7 +78,7 @@ export const inspectorWords = {
   /** Screen reader prefixes for a checked rule, by the part that the rule played in the decision. */
   rules: { decides: 'This rule decides. ', passes: '', moot: 'Not reached. ', fact: '' },
   event: {
-    kicker: (id: number, time: number, happened: boolean) => `Event ${id} at ${formatMsAsSeconds(time)} s${happened ? '' : ', not yet'}`,
+    kicker: (id: number, time: number | null, happened: boolean) => `Event ${id}${formatAtTime(time)}${happened ? '' : ', not yet'}`,
     gone: (id: number) => ({
       kicker: `Event ${id}`,
       title: 'Out of reach',
@@ -143,15 +143,16 @@ export const inspectorWords = {
       text: 'This message is too far from the moment on screen. Go closer to it on the timeline.',
     }),
     way: (from: NodeId, to: NodeId, copy: boolean) => `Message ${from} → ${to}${copy ? ' (a duplicate)' : ''}`,
-    leaves: (way: string, at: number) => `${way}, leaves at ${formatMsAsSeconds(at)}`,
+    leaves: (way: string, at: number | null) => `${way}, ${at === null ? 'not sent yet' : `leaves at ${formatMsAsSeconds(at)}`}`,
     waits: (way: string) => `${way}, waits to be delivered`,
     arrives: (way: string, left: string) => `${way}, arrives ${left}`,
     inInbox: (way: string, to: NodeId) => `${way}, waits in ${to}’s inbox`,
-    arrived: (way: string, at: number) => `${way}, arrived at ${formatMsAsSeconds(at)}`,
+    arrived: (way: string, at: number | null) => `${way}, arrived${at === null ? '' : ` at ${formatMsAsSeconds(at)}`}`,
     lost: 'lost',
     dropped: 'dropped',
     at: (time: number) => ` at ${formatMsAsSeconds(time)}`,
-    asOfNow: (then: number) => `This shows both nodes as they are now, not as they were at ${formatMsAsSeconds(then)}.`,
+    asOfNow: (then: number | null) =>
+      `This shows both nodes as they are now, not as they were ${then === null ? 'then' : `at ${formatMsAsSeconds(then)}`}.`,
     goThen: 'Go to that moment',
     fields: 'Fields',
     drop: 'Drop',

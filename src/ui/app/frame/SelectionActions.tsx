@@ -11,6 +11,7 @@ import type { MenuEntry } from '../../components/menuEntry.ts';
 import { type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from '../../features/stage/menus.ts';
 import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { askWhy } from '../../state/uiStore.ts';
 import { pickQuickActions } from './quickActions.ts';
 import styles from './StageControls.module.css';
@@ -23,7 +24,7 @@ export function SelectionActions() {
   const { acts } = words.frame;
   const row = useRef<HTMLDivElement>(null);
   const [next, setNext] = useState<StageMenu | null>(null);
-  const isManual = useClusterState((state) => state.setup.network.mode === 'manual');
+  const isManual = !useIsTimed();
   const selection = useClusterState((state) => state.selection);
   const node = useClusterState(({ frame }) => (selection?.kind === 'node' ? findNode(frame, selection.node) : null)) ?? null;
   const message = useClusterState(({ frame }) =>

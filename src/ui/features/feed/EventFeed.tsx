@@ -17,6 +17,7 @@ import { useAllWords, useLazyDialogWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { formatMsAsSeconds } from '../../../base/numberFormat.ts';
 import styles from './EventFeed.module.css';
 
@@ -157,7 +158,7 @@ function FeedRowView({ row, future, onUnfold }: { row: FeedRow; future: boolean;
 
 /** Shows an event's time, or its number in a run without a clock. */
 function EventPosition({ event }: { event: TraceEvent }) {
-  const hasClock = useClusterState(timelineAxisOf) === 'time';
+  const hasClock = useIsTimed();
   return <span className={styles.time}>{hasClock ? formatMsAsSeconds(event.time) : `#${event.id}`}</span>;
 }
 

@@ -28,6 +28,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { translateToPageLanguage, useAllWords, useInspectionWords, useLazyDialogWords } from '../../state/language.tsx';
 import { navigateToBuiltInRun } from '../../state/builtInRuns.ts';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { highlightRuleEvents, useTimelineState } from '../../state/timelineStore.ts';
 import styles from './Figure2Panel.module.css';
 import { useEnabledBugs } from '../../state/useEnabledBugs.ts';
@@ -73,7 +74,7 @@ function LastFiring({ rule, firing: { event: id, time } }: { rule: RuleId; firin
   const words = useLazyDialogWords().figure2;
   const { ruleDecision } = useInspectionWords();
   const events = useClusterState((state) => state.events);
-  const timed = useClusterState((state) => timelineAxisOf(state) === 'time');
+  const timed = useIsTimed();
   const eventCount = useClusterState(({ frame }) => frame.eventCount);
   const event = eventAt(events, id);
   const result = event === null ? null : ruleDecision(event, rule);

@@ -21,6 +21,7 @@ import { useShowsEverything } from '../../state/frameParts.ts';
 import { useDownloadStepwiseScenario } from '../../state/files.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { uiStore, useUiState } from '../../state/uiStore.ts';
 import {
   FieldValueTable,
@@ -204,6 +205,7 @@ function EventInspector({ id }: { id: EventId }) {
   const { event: labels } = useInspectionWords().inspector;
   const events = useClusterState((state) => state.events);
   const happened = useClusterState((state) => id <= state.frame.eventCount);
+  const isTimed = useIsTimed();
   const selection = useClusterState((state) => state.selection);
   const asksDeletion = useUiState(({ chosenQuestion }) => chosenQuestion?.about === selection && chosenQuestion.question === 'deleted');
   const whole = eventAt(events, id);
@@ -213,7 +215,7 @@ function EventInspector({ id }: { id: EventId }) {
   }
   return (
     <>
-      <EventBody event={event} kicker={labels.kicker(id, event.time, happened)} />
+      <EventBody event={event} kicker={labels.kicker(id, isTimed ? event.time : null, happened)} />
       {happened && <SaveCausesButton id={id} />}
     </>
   );

@@ -3,7 +3,6 @@
 
 import { type ReactNode, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
-import { timelineAxisOf } from '../../../session/facts/timeline/timelineData.ts';
 import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
@@ -15,6 +14,7 @@ import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
 import inspectorStyles from './Inspector.module.css';
@@ -185,7 +185,7 @@ function CauseChain({ why }: { why: Explanation }) {
   const { inspector, why: words } = useInspectionWords();
   const page = usePage();
   const cluster = useCluster();
-  const hasClock = useClusterState((state) => timelineAxisOf(state) === 'time');
+  const hasClock = useIsTimed();
   const visited = useUiState(({ heldExplanation }) => heldExplanation?.cause);
   const visit = (cause: CauseChainStep, event: EventId | null): void => {
     if (event === null) return 'envelope' in cause ? cluster.select({ kind: 'message', message: cause.envelope.id }) : undefined;

@@ -7,6 +7,7 @@ import type { Envelope } from '../../../trace/event.ts';
 import type { MessageId } from '../../../trace/ids.ts';
 import { Button } from '../../components/Button.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { useDryRun } from '../../state/useDryRun.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import {
@@ -82,12 +83,13 @@ export function MessageInspector({ id }: { id: MessageId }) {
 function NewerStateNotice({ frame, envelope, fate }: { frame: Frame; envelope: Envelope; fate: MessageDeliveryStatus }) {
   const { message: labels } = useInspectionWords().inspector;
   const cluster = useCluster();
+  const isTimed = useIsTimed();
   const decided =
     fate.kind === 'lost' ? { id: envelope.sentBy, time: envelope.sentAt, ...fate.event } : 'event' in fate ? fate.event : null;
   if (decided === null || decided.id >= frame.eventCount) return null;
   return (
     <p className={styles.since}>
-      {labels.asOfNow(decided.time)}{' '}
+      {labels.asOfNow(isTimed ? decided.time : null)}{' '}
       <button type="button" className={styles.link} onClick={() => cluster.seekEvent(decided.id)}>
         {labels.goThen}
       </button>
@@ -105,11 +107,12 @@ function SenderAndReceiver({ frame, envelope }: { frame: Frame; envelope: Envelo
 
 function DeliveryStatus({ envelope, fate }: { envelope: Envelope; fate: MessageDeliveryStatus }) {
   const { message: labels } = useInspectionWords().inspector;
+  const isTimed = useIsTimed();
   const { from, to } = envelope.message;
   const route = labels.way(from, to, envelope.copyOf !== null);
   switch (fate.kind) {
     case 'notSent':
-      return labels.leaves(labels.way(from, to, false), envelope.sentAt);
+      return labels.leaves(labels.way(from, to, false), isTimed ? envelope.sentAt : null);
     case 'inFlight':
       return envelope.deliverAt === null ? (
         labels.waits(route)
@@ -128,11 +131,11 @@ function DeliveryStatus({ envelope, fate }: { envelope: Envelope; fate: MessageD
       return (
         <>
           {route}, <span className={styles.bad}>{labels.dropped}</span>
-          {labels.at(fate.event.time)}
+          {isTimed && labels.at(fate.event.time)}
         </>
       );
     case 'delivered':
-      return labels.arrived(route, fate.event.time);
+      return labels.arrived(route, isTimed ? fate.event.time : null);
   }
 }
 

@@ -7,6 +7,7 @@ import { ContinueButton, ScrollableTextPane } from '../../components/ScrollableT
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useAllWords } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
+import { useIsTimed } from '../../state/useIsTimed.ts';
 import { goToNextChapter, goToPreviousChapter, restartStory } from '../../state/storyNavigation.ts';
 import { ChapterText, StoryEnding, StoryHeader, type OpenStoryState } from './StoryParts.tsx';
 import styles from './StoryPage.module.css';
@@ -29,7 +30,7 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
   const page = usePage();
   const { story, place, open, ended } = view;
   const pressed = useRef<number | null>(null);
-  const isManual = useClusterState(({ setup }) => setup.network.mode === 'manual');
+  const isManual = !useIsTimed();
   const isAhead = useClusterState(({ frame }) => chapterProgress(story, frame) !== null);
   const playing = usePageState((state) => state.playing);
   const words = useAllWords().story;

@@ -73,7 +73,7 @@ export function VirtualTimeDisplay() {
   const { clock } = usePage();
   const words = useAllWords().transport;
   const digits = useRef<HTMLSpanElement>(null);
-  const manual = useClusterState((state) => timelineAxisOf(state) === 'events');
+  const manual = !useIsTimed();
   const count = useClusterState((state) => (timelineAxisOf(state) === 'events' ? state.frame.eventCount : 0));
   useClockAnimation((now) => {
     const place = digits.current;
