@@ -75,7 +75,7 @@ const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
   },
   new: ({ node: id }) => ({
     question: say`Why does ${node(id)} do nothing?`,
-    answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. To add it, right-click it and choose Make voter or Make learner.`,
+    answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. To add it, choose More, then Make voter or Make learner.`,
   }),
   removed: ({ node: id, index, campaigns }) => ({
     question: campaigns ? say`Why may ${node(id)} still start an election?` : say`Why does ${node(id)} take no part?`,
