@@ -93,7 +93,7 @@ it('explains an entry and an event, and goes to their causes', async () => {
   page.first.seekEvent(event);
   await settle();
   await user.keyboard('w');
-  expect(header()).toEqual([`Event ${event}`, 'S1 becomes leader of term 5 with 2 of the 2 votes it needs.']);
+  expect(header()).toEqual([`Event ${event} at 0.000 s`, 'S1 becomes leader of term 5 with 2 of the 2 votes it needs.']);
   expect(textsIn(within(inspector()).getByLabelText('What followed'), 'li')).toContain('S1 appends a no-op at index 4 in term 5.');
   const sent = within(inspector()).getByLabelText('Messages sent');
   expect(textsIn(sent, 'button > span')).toEqual(['AppendEntries: 1 entry', '→ S2', 'AppendEntries: 1 entry', '→ S3']);

@@ -67,3 +67,9 @@ it('compares two clusters without times', async () => {
   await user.click(screen.getByText('All metrics'));
   expect(rowsIn(screen.getByLabelText('Metrics of both clusters')).flat()).not.toContain('Time without a working leader');
 });
+
+it('names an event in the inspector without a time', async () => {
+  const { cluster } = await openManualRun();
+  await user.keyboard('w');
+  expect(screen.queryByText(`Event ${(await cluster.now()).event}`)).not.toBeNull();
+});
