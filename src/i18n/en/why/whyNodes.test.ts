@@ -125,6 +125,14 @@ describe('the explanation of a follower', () => {
     expect(ask(exampleFrame(), 'S2', [refused(12_462), down]).question).toMatchInlineSnapshot(`"Why did S2 step down?"`);
   });
 
+  it('doesn’t speak of the election timer of a node that hasn’t heard that it is a voter', () => {
+    const config = { voters: ['S1', 'S3', 'S4', 'S5'], votersOutgoing: [], learners: [] };
+    expect(ask(exampleFrame({ S2: { config, electionAt: null }, S5: { configIndex: 19 } }), 'S2')).toMatchObject({
+      question: 'Why isn’t S2 a voter?',
+      answer: 'S5 has made it a voter, but S2 hasn’t got that entry yet.',
+    });
+  });
+
   it('says that the election timer doesn’t fire by itself in manual mode', () => {
     const { answer } = ask(exampleFrame({}, { network: { ...exampleFrame().network, mode: 'manual' } }), 'S2');
     expect(answer).toMatchInlineSnapshot(`"It hears S5, the leader of term 4. In this run its election timer fires only when you say so."`);

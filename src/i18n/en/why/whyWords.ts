@@ -75,7 +75,7 @@ const memberAnswers: WhyAnswerBuilderTable<MembershipWhyQuestions> = {
   },
   new: ({ node: id }) => ({
     question: say`Why does ${node(id)} do nothing?`,
-    answer: say`${node(id)} isn’t a member yet, so no leader sends it anything, and it starts no election. To add it, choose More, then Make voter or Make learner.`,
+    answer: say`${node(id)} isn’t a member yet, so it starts no election, and gets entries only from a leader that is adding it. To add it, choose Make voter or Make learner in its Membership menu.`,
   }),
   removed: ({ node: id, index, campaigns }) => ({
     question: campaigns ? say`Why may ${node(id)} still start an election?` : say`Why does ${node(id)} take no part?`,

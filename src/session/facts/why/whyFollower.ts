@@ -23,7 +23,7 @@ import { countVotes } from '../entryCopies.ts';
 import type { EventWindow } from '../eventWindow.ts';
 import { findEventBackward, findLastDecisionEvent, findEventDecisionNote } from '../findEvents.ts';
 import { firstToTimeOut } from '../headline/electionFacts.ts';
-import { displayedClusterMembership } from '../members/memberFacts.ts';
+import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { isUp } from '../../../trace/whoLeads.ts';
 import { buildCauseChain } from './causeChain.ts';
 import { deliverableMessages, isStuckOnLostEntries } from '../deliveryProspects.ts';
@@ -41,15 +41,18 @@ export function explainFollower(frame: Frame, events: EventWindow, node: NodeFra
   if (leader === null) return explainNoLeader(frame, events, node);
   const reason = notFollowingReason(frame, leader, node);
   if (reason !== null) return explainNotFollowing(frame, node, leader, reason);
-  if (node.role === 'learner')
-    return makeExplanation(
-      frame,
-      { kind: 'learns', node: node.id, leader: leader.id, promoted: allVoters(leader.config).includes(node.id) },
-      [buildRaftRuleEvidence('mayCampaign', 'decides')],
-    );
-  return node.commitIndex < highestCommittedIndex(frame)
-    ? explainBehind(frame, node, leader)
-    : explainFollowing(frame, events, node, leader);
+  if (node.role === 'learner') return explainNonVoter(frame, node, leader);
+  if (node.commitIndex < highestCommittedIndex(frame)) return explainBehind(frame, node, leader);
+  const missesOwnAddition =
+    neverCampaigns(node) && node.commitIndex < leader.configIndex && membershipStatus(leader.config, node.id) !== 'outside';
+  return missesOwnAddition ? explainNonVoter(frame, node, leader) : explainFollowing(frame, events, node, leader);
+}
+
+/** Explains a learner, or a node whose log lacks the entry that has made it a member. */
+function explainNonVoter(frame: Frame, { id }: NodeFrame, leader: NodeFrame): Explanation {
+  return makeExplanation(frame, { kind: 'learns', node: id, leader: leader.id, promoted: allVoters(leader.config).includes(id) }, [
+    buildRaftRuleEvidence('mayCampaign', 'decides'),
+  ]);
 }
 
 /** Returns why `node` does not follow `leader`, or null if it does. */

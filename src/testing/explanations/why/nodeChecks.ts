@@ -98,7 +98,11 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
   }),
   learns: ({ node, leader, promoted }, now) => ({
     is: {
-      'it takes itself for a learner': now.memory(node).role === 'learner' && now.memory(leader).role === 'leader',
+      'that one leads': now.memory(leader).role === 'leader',
+      'its own configuration gives it no vote': ![
+        ...(now.memory(node).config?.voters ?? [node]),
+        ...(now.memory(node).config?.votersOutgoing ?? []),
+      ].includes(node),
       'it counts in a majority':
         promoted === [...(now.memory(leader).config?.voters ?? []), ...(now.memory(leader).config?.votersOutgoing ?? [])].includes(node),
       'it is sent entries': now.memory(leader).progress?.[node] !== undefined && now.canSend(leader, node),
