@@ -13,7 +13,7 @@ import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
-import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
+import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useIsTimed } from '../../state/useIsTimed.ts';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
