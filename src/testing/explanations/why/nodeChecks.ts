@@ -94,6 +94,7 @@ export const nodeExplanationChecks: ExplanationTruthChecks<NodeWhyQuestions> = {
       'it has heard it in this term': heard(now, node, leader, term),
       'it goes on hearing it': now.canSend(leader, node) && now.memory(leader).progress?.[node] !== undefined,
       'timers run': timed === (now.simulation.setup.network.mode === 'timed'),
+      'it has an election timer': !timed || now.simulation.timersOf(node).electionAt !== null,
     },
   }),
   learns: ({ node, leader, promoted }, now) => ({
