@@ -1,5 +1,5 @@
 /** DOM tests that views show no clock time in a manual run, which is counted in events. */
-import { screen } from '@testing-library/dom';
+import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { click, user } from './support/input.ts';
 import { settleAfter } from './support/page.tsx';
@@ -72,4 +72,16 @@ it('names an event in the inspector without a time', async () => {
   const { cluster } = await openManualRun();
   await user.keyboard('w');
   expect(screen.queryByText(`Event ${(await cluster.now()).event}`)).not.toBeNull();
+});
+
+it('says that a message has arrived without a time', async () => {
+  const { cluster } = await openManualRun();
+  await cluster.step({ heartbeat: 'S2' });
+  await user.click(screen.getByLabelText(/S2 to S1/, { selector: '[data-message]' }));
+  const inspector = screen.getByTestId('inspector');
+  await user.click(within(inspector).getByText('Deliver'));
+  await cluster.step({ settle: true });
+  expect(textOf(inspector)).toContain('Message S2 → S1, arrived');
+  expect(textOf(inspector)).toContain('not as they were then.');
+  expect(textOf(inspector)).not.toContain('0.000');
 });
