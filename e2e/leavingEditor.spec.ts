@@ -118,19 +118,16 @@ test.describe('a late verdict', { tag: '@full' }, () => {
     await expect(editor.playground.headline).toHaveText('Test result: S3 won the election.');
   });
 
-  test('doesn’t close Explore with a run that was already opening', async ({ page }) => {
-    const editor = await openRuleAfterAnother(page);
-    const run = await holdRepliesTo(page, 'reopen');
-    await editor.write(WRONG_QUORUM);
-    await releaseBehindExplore(editor, run);
-    await expectRunWithWrongQuorum(page);
-  });
-
-  test('on a rule doesn’t close Explore, and its run appears afterwards', async ({ page }) => {
-    const editor = await openRuleAfterAnother(page);
-    const verdict = await holdRepliesTo(page, 'rule');
-    await editor.write(WRONG_QUORUM);
-    await releaseBehindExplore(editor, verdict);
-    await expectRunWithWrongQuorum(page);
-  });
+  for (const [awaited, request] of [
+    ['verdict', 'rule'],
+    ['run', 'reopen'],
+  ] as const) {
+    test(`on a rule doesn’t close Explore, opened while the ${awaited} is awaited, and its run appears afterwards`, async ({ page }) => {
+      const editor = await openRuleAfterAnother(page);
+      const reply = await holdRepliesTo(page, request);
+      await editor.write(WRONG_QUORUM);
+      await releaseBehindExplore(editor, reply);
+      await expectRunWithWrongQuorum(page);
+    });
+  }
 });
