@@ -1,6 +1,6 @@
 /**
  * Makes the page's workers answer late, as on a busy machine. A test that acts before the page has finished its previous action then
- * fails every time, instead of once in many runs.
+ * fails in most runs, instead of once in many.
  */
 import type { Browser } from 'playwright/test';
 
@@ -30,7 +30,7 @@ function delayReplies(delayMs: number): void {
   function receive(endpoint: Endpoint, event: MessageEvent<Message | null>): void {
     const { data } = event;
     const deliver = (): void => listeners.get(endpoint)?.(event);
-    // Null is a heartbeat, or a task of React's scheduler.
+    // A busy sandbox sends null to show that it is alive, and React's scheduler sends null to itself.
     if (data === null || typeof data !== 'object') return deliver();
     const isPlayback = playbackCalls.get(endpoint)?.has(data.call) === true;
     const due = isPlayback ? null : new Promise((resolve) => later(resolve, delayMs));
