@@ -13,6 +13,7 @@ import type { VirtualMs } from '../../trace/ids.ts';
 import { plainText } from '../text.ts';
 import { pluralize, capitalize, spellNumber, joinWithAnd, nodes } from './nouns.ts';
 import { formatCodeDiagnostic } from './diagnostics.ts';
+import { describeSandboxError } from './refusals.ts';
 
 const HALF_A_DAY_MS = 12 * 3600_000;
 
@@ -194,6 +195,7 @@ export const editorWords = {
   slips: {
     sentence: formatCodeDiagnostic,
     stuck: 'This code hung, so the page stopped it. Look for a regular expression that takes for ever, or for data that keeps growing.',
+    unchecked: (error: string) => `${describeSandboxError(error)} This edit wasn’t checked.`,
     stopped: (node: NodeId) => `${node} stopped here.`,
     meanwhile: 'Meanwhile the nodes run your last valid code.',
     use: (name: string) => `Use ${name}`,

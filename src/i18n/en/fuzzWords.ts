@@ -34,6 +34,7 @@ import { describeRunConditions } from './counterexampleConditions.ts';
 import { describeEventBriefly, describeNote } from './events/describeEvent.ts';
 import { pluralize, countWithNoun, entry, node, nodes } from './nouns.ts';
 import { formatCodeDiagnostic } from './diagnostics.ts';
+import { describeSandboxError } from './refusals.ts';
 import { explainInvariantViolation } from './violations.ts';
 import { violationTitle } from './violationTitles.ts';
 
@@ -290,6 +291,7 @@ export const fuzzWords = {
     alarmTitle: (counterexample: FuzzCounterexample) => `Found in the background: ${label(counterexample)}. Click to see the run.`,
     more: 'Keep looking',
     stuck: 'A run in the background hung and was stopped',
+    failed: describeSandboxError,
     tryAgain: 'Try again',
     earlier: (counterexample: FuzzCounterexample) => `Before your change: ${label(counterexample)}`,
     changed: 'The code has changed',

@@ -103,7 +103,7 @@ const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
   codeStuck: () =>
     say`The code didn’t come back for a second, so the page ended it. Look for a regular expression or a list that grows without end.`,
   codeNotRun: () => say`It has code of its own, and you chose not to run that.`,
-  sandboxFailed: (of) => say`The sandbox that runs the code has stopped: ${of.error}.`,
+  sandboxFailed: (of) => [describeSandboxError(of.error)],
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,
   noneAhead: (of) =>
     say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${formatTimelinePosition('time', of.until)}, where the search stopped`}. You haven’t moved.`,
@@ -177,4 +177,9 @@ const clauses: SentenceBuildersByKind<RequestFailureReason> = {
 /** Explains in a clause why a client's request failed. */
 export function describeRequestFailure(reason: RequestFailureReason): RichText {
   return buildSentenceForKind(clauses, reason);
+}
+
+/** Reports a failure of the sandbox itself. A stack trace after the error's first line is left out. */
+export function describeSandboxError(error: string): string {
+  return `The sandbox that runs the code has stopped: ${error.replace(/\.?(\n.*)?$/s, '')}.`;
 }

@@ -13,12 +13,12 @@ import { type CoursePart, courseParts } from '../../grader/testList.ts';
 import type { TestStatusCounts } from '../../grader/testVerdict.ts';
 import type { ClientRequestKind } from '../../raft/types.ts';
 import type { CodeAnswerRow } from '../../session/homework/codeBatch.ts';
-import type { GradingSeedAndVersion } from '../../session/homework/codeGrade.ts';
-import type { CodeTestResult } from '../../session/homework/codeHomework.ts';
+import type { EditorTestResult, GradingSeedAndVersion } from '../../session/homework/codeGrade.ts';
 import { say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { type AuthorshipOutcome, isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
+import { describeSandboxError } from './refusals.ts';
 import { describeShareLinkError } from './shareWords.ts';
 import {
   describeDuplicateHomework,
@@ -60,8 +60,11 @@ const missingDeclarations = {
   snapshots: 'Keep the function onSnapshot. Without it there are no snapshots to test.',
 };
 
-/** Explains why the tests gave no score: the code hung, or a declaration that the tests require was removed. */
-function explainUngraded(result: Extract<CodeTestResult, { kind: 'stuck' | 'evades' }>): string {
+const NO_RESULT = 'The tests have no result.';
+
+/** Explains why the tests gave no score: the sandbox failed, the code hung, or a declaration that the tests require was removed. */
+function explainUngraded(result: Exclude<EditorTestResult, { passed: number }>): string {
+  if (result.kind === 'gradingFailed') return `${describeSandboxError(result.error)} ${NO_RESULT}`;
   return result.kind === 'stuck' ? 'The code hung, so the tests were stopped.' : missingDeclarations[result.stage];
 }
 
@@ -162,6 +165,7 @@ export const writeRaftCourseWords = {
   tests: graderWords,
   slip: formatCodeDiagnostic,
   unjudged: explainUngraded,
+  sandboxError: describeSandboxError,
   noPlace: (place: string) => `“Write Raft” has no step or rule called “${truncateText(place, 40)}”. Explore lists them all.`,
 
   /** Labels of this course's section in Explore. */
@@ -222,6 +226,7 @@ export const writeRaftCourseWords = {
     title: 'Tests',
     running: 'Testing…',
     doesNotRun: 'The code can’t run yet.',
+    noResult: NO_RESULT,
     longNotRun: 'The long tests haven’t run.',
     status: {
       passed: 'passes',

@@ -13,6 +13,9 @@ export type CodeGrade =
   /** A worker died, or the grader rejected the output of the code's worker. */
   | { readonly kind: 'gradingFailed'; readonly error: string };
 
+/** The result of the editor's tests. */
+export type EditorTestResult = CodeTestResult | Extract<CodeGrade, { kind: 'gradingFailed' }>;
+
 /** The kinds of grade that say nothing about a student's submission, because a slow or failing machine can cause them. */
 export const INCONCLUSIVE_GRADES: readonly string[] = ['stuck', 'interrupted', 'gradingFailed'] satisfies CodeGrade['kind'][];
 

@@ -29,11 +29,11 @@ export interface FuzzJob {
   readonly end: (outcome: jobs.JobOutcome<FuzzProgress>) => void;
 }
 
-type JobResults = { readonly [Name in JobName]?: (input: JobInput<Name>) => JobResult<Name> };
+type JobResults = { readonly [Name in JobName]?: (input: JobInput<Name>) => JobResult<Name> | Error };
 
 /**
  * Runs the page's jobs on this thread until the test ends, or takes their results from `results`. Fuzzing would take seconds, so
- * those jobs are only added to the returned list.
+ * those jobs are only added to the returned list. A job whose result is an `Error` fails.
  */
 export function standInForJobs(results: JobResults = {}): readonly FuzzJob[] {
   const fuzzJobs: FuzzJob[] = [];
@@ -41,8 +41,9 @@ export function standInForJobs(results: JobResults = {}): readonly FuzzJob[] {
     // A worker never answers before `startJob` has returned.
     await Promise.resolve();
     if (signal?.aborted === true) return { is: 'cancelled' };
-    const given = results[name];
-    if (given !== undefined) return { is: 'done', result: given(input as never) };
+    const result = results[name]?.(input as never);
+    if (result instanceof Error) return { is: 'failed', error: `${result.message}\n    at the top of the stack` };
+    if (result !== undefined) return { is: 'done', result };
     if (name !== 'hunt') return { is: 'done', result: runJob<JobName>(name, input, onProgress) };
     return new Promise((end) => {
       signal?.addEventListener('abort', () => end({ is: 'cancelled' }));

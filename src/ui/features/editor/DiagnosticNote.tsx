@@ -15,8 +15,9 @@ function quickFixOf(slip: Diagnostic): { readonly wrong: string; readonly right:
 }
 
 interface DiagnosticNoteProps {
-  /** The diagnostic, or null if the code hung at an unknown line. */
+  /** The diagnostic, or null if the code hung at an unknown line or the sandbox failed. */
   readonly slip: Diagnostic | null;
+  readonly sandboxError?: string | undefined;
   /** The node that the error stopped, and whether that node is still down. */
   readonly stopped?: { readonly node: NodeId; readonly isDown: boolean };
   /** True if the nodes can't run this code at all. */
@@ -27,13 +28,15 @@ interface DiagnosticNoteProps {
  * Explains an error or warning about the user's code, with buttons to apply a quick fix, restart the node that it stopped, or
  * undo the last edit.
  */
-export function DiagnosticNote({ slip, stopped, refused = false }: DiagnosticNoteProps) {
+export function DiagnosticNote({ slip, sandboxError, stopped, refused = false }: DiagnosticNoteProps) {
   const { slips: words } = useEditorWords();
   const cluster = useCluster();
   const kept = useEditorState((state) => state.open?.kept);
-  const [first, ...rest] = (slip === null ? words.stuck : words.sentence(slip)).split(/(?<=[.?!]) (?=[A-Z])/);
+  const unfinished = sandboxError === undefined ? words.stuck : words.unchecked(sandboxError);
+  const [first, ...rest] = (slip === null ? unfinished : words.sentence(slip)).split(/(?<=[.?!]) (?=[A-Z])/);
   const quickFix = slip === null ? null : quickFixOf(slip);
-  const earlier = stopped !== undefined || (refused && slip?.kind !== 'syntax') ? (kept?.beforeLastChange() ?? null) : null;
+  const earlier =
+    stopped !== undefined || (refused && slip?.kind !== 'syntax' && sandboxError === undefined) ? (kept?.beforeLastChange() ?? null) : null;
   const applyFix = ({ wrong, right }: NonNullable<typeof quickFix>): void => {
     const name = new RegExp(`\\b${wrong.replaceAll(/\W/g, '\\$&')}\\b`, 'g');
     const lines = kept?.store.getState().text.split('\n') ?? [];

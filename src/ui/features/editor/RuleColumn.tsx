@@ -66,12 +66,20 @@ function OpenRule({ place }: { place: RuleExerciseRef }) {
   );
 }
 
-const verdictIcons = { unwritten: PencilLine, broken: PencilLine, slip: TriangleAlert, stuck: TriangleAlert, wrong: X, right: Check };
+const verdictIcons = {
+  unwritten: PencilLine,
+  broken: PencilLine,
+  slip: TriangleAlert,
+  stuck: TriangleAlert,
+  failed: TriangleAlert,
+  wrong: X,
+  right: Check,
+};
 
 /** Shows the verdict on the user's rule function. Also annotates its `return` line with the value returned in the example case. */
 export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
   const page = usePage();
-  const { rules, rule: words, slip, testList } = useWriteRaftWords();
+  const { rules, rule: words, slip, sandboxError, testList } = useWriteRaftWords();
   const { verdict, text, isStale, told, mistake, at } = useRuleExerciseVerdict(place);
   const { exercise } = place;
   const task = rules[exercise.rule];
@@ -92,7 +100,9 @@ export function RuleVerdictView({ place }: { place: RuleExerciseRef }) {
   const headline =
     verdict?.is === 'slip'
       ? slip(verdict.slip)
-      : ((mistake && task.mistakes[mistake.name]) ?? words.headlines[is === 'slip' ? 'stuck' : is]);
+      : verdict?.is === 'failed'
+        ? sandboxError(verdict.error)
+        : ((mistake && task.mistakes[mistake.name]) ?? words.headlines[verdict?.is ?? 'unwritten']);
   const situation = told === null ? '' : task.situation(ruleArgumentsByName(exercise, told.args), at?.node ?? words.aNode);
   return (
     <div className={styles.ruling} data-verdict={isStale ? 'stale' : is} role="status">

@@ -231,7 +231,7 @@ export function NoSnapshotsWarning() {
 export function GradingFailureWarning() {
   const words = useWriteRaftWords();
   const { result } = useTestResults();
-  return result?.kind === 'evades' || result?.kind === 'stuck' ? <p className={styles.warning}>{words.unjudged(result)}</p> : null;
+  return result === null || 'passed' in result ? null : <p className={styles.warning}>{words.unjudged(result)}</p>;
 }
 
 /** Renders the code editor's column that lists all tests, for code that is written outside the course. */

@@ -66,9 +66,10 @@ export function useTestSummary(): { readonly status: TestStatus; readonly says: 
   const { result, summary, isStale } = useTestResults();
   const text = useEditorState((state) => state.text);
   const hasLong = useEditorState(({ open }) => coursePartOfExercise(open?.place) === 'holdOut');
-  const cannotRun = useEditorSyncState(({ checked }) => checked?.text === text && !checked.runs);
-  if (cannotRun) return { status: 'waiting', says: words.doesNotRun };
+  const checked = useEditorSyncState((state) => (state.checked?.text === text && !state.checked.runs ? state.checked : null));
+  if (checked !== null) return { status: 'waiting', says: checked.failure?.is === 'failed' ? words.noResult : words.doesNotRun };
   if (result === null) return { status: isStale ? 'stale' : 'running', says: words.running };
+  if (result.kind === 'gradingFailed') return { status: 'waiting', says: unjudged(result) };
   if (result.kind === 'stuck' || result.kind === 'evades') return { status: 'failed', says: unjudged(result) };
   const verdicts = summary?.verdicts ?? [];
   const says = tests.score(verdicts);

@@ -125,7 +125,8 @@ export function useEditorAnnotations(density: 'wide' | 'brief'): EditorAnnotatio
     });
     const diagnosticMarks: EditorLineMark[] = [];
     if (checked?.text === text) {
-      if (checked.stuck === true) diagnosticMarks.push(diagnosticMark(null, text, 'blamed', { refused: true }));
+      const sandboxError = checked.failure?.is === 'failed' ? checked.failure.error : undefined;
+      if (checked.failure) diagnosticMarks.push(diagnosticMark(null, text, 'blamed', { refused: true, sandboxError }));
       else diagnosticMarks.push(...checked.slips.map((slip) => diagnosticMark(slip, text, 'warn', { refused: !checked.runs })));
     }
     const stop = stopping?.slip !== undefined && codeRunningOnNode(page, stopping.node, stopping.id) === text ? stopping : null;

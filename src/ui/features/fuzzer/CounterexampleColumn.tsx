@@ -75,7 +75,7 @@ export function BackgroundFuzzStatus() {
   const currentNodes = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
   const nodes = isStaged ? previousNodes : currentNodes;
   const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_COLUMNS.includes(column) && nodes !== '';
-  const { phase, runCounts, counterexample, isStale } = useBackgroundFuzz();
+  const { phase, failure, runCounts, counterexample, isStale } = useBackgroundFuzz();
   useEffect(() => {
     const code = shouldFuzz && source !== null ? { text: source, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
     getBackgroundFuzzer().setCode(name, code, isUnchanged);
@@ -92,7 +92,7 @@ export function BackgroundFuzzStatus() {
   const shownPhase = isStale ? 'stale' : phase;
   const sentences: Record<string, string> = {
     stale: backgroundWords.waits,
-    stuck: backgroundWords.stuck,
+    stopped: failure?.is === 'failed' ? backgroundWords.failed(failure.error) : backgroundWords.stuck,
     shrinking: backgroundWords.shrinks,
   };
   const sentence = sentences[shownPhase] ?? (runCounts.runs === 0 ? backgroundWords.waits : backgroundWords.status(runCounts));
@@ -107,9 +107,9 @@ export function BackgroundFuzzStatus() {
           <span className="clip">{isStale ? backgroundWords.earlier(counterexample) : backgroundWords.broken(counterexample)}</span>
         </button>
       )}
-      {counterexample === null && (shownPhase === 'resting' || shownPhase === 'stuck') && (
+      {counterexample === null && (shownPhase === 'resting' || shownPhase === 'stopped') && (
         <button type="button" className={styles.more} onClick={() => getBackgroundFuzzer().keepLooking()}>
-          {phase === 'stuck' ? backgroundWords.tryAgain : backgroundWords.more}
+          {phase === 'stopped' ? backgroundWords.tryAgain : backgroundWords.more}
         </button>
       )}
     </div>

@@ -14,6 +14,7 @@ import {
 } from '../../../fuzzer/fuzzTypes.ts';
 import { isCodeTrusted } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
+import type { SandboxFailure } from '../../../session/sandbox/sandboxThread.ts';
 import type { ClusterUserCode } from '../../../trace/run.ts';
 import { type ResultWithGradedCode, useIsResultStale } from '../../state/editor/staleness.ts';
 import { updateShownCounterexample, reuseIfSameCounterexample } from './fuzzStore.ts';
@@ -23,16 +24,17 @@ const ROUND_EVENTS = 300_000;
 const ROUNDS = 8;
 /** The delay after a code change, which lets the visible run and the tests go first. */
 const START_DELAY_MS = 700;
-/** The fuzzer gives up after this many stuck rounds. One isn't enough, because on a busy machine a healthy round may be taken for stuck. */
-const MAX_STUCK_ROUNDS = 2;
+/** The fuzzer gives up after this many rounds that hung or failed. One isn't enough, because on a busy machine a healthy round may be taken for stuck. */
+const MAX_FAILED_ROUNDS = 2;
 
 /** The background fuzzer's results, together with the source code that they apply to. */
 interface BackgroundFuzzState extends ResultWithGradedCode {
   /**
    * `checking`: the current or last fixed counterexample is being replayed with changed code. `resting`: the budget is spent, or
-   * a counterexample was found.
+   * a counterexample was found. `stopped`: the fuzzer gave up, and `failure` says why.
    */
-  readonly phase: 'waiting' | 'checking' | 'searching' | 'shrinking' | 'resting' | 'stuck';
+  readonly phase: 'waiting' | 'checking' | 'searching' | 'shrinking' | 'resting' | 'stopped';
+  readonly failure: SandboxFailure | null;
   readonly runCounts: FuzzRunCounts;
   readonly counterexample: FuzzCounterexample | null;
   /** True if the counterexample was found before the last change to the code, and still fails. */
@@ -44,6 +46,7 @@ interface BackgroundFuzzState extends ResultWithGradedCode {
 const initialState: BackgroundFuzzState = {
   text: null,
   phase: 'waiting',
+  failure: null,
   runCounts: ZERO_FUZZ_RUN_COUNTS,
   counterexample: null,
   stillFails: false,
@@ -112,27 +115,30 @@ class BackgroundFuzzer {
   async #fuzz(code: ClusterUserCode, afterMs: number, signal: AbortSignal): Promise<void> {
     if (backgroundFuzzStore.getState().phase === 'checking') await this.#recheck(code, signal);
     await new Promise((resolve) => setTimeout(resolve, afterMs));
-    let stuck = 0;
+    const failures: SandboxFailure[] = [];
     while (
       !signal.aborted &&
       backgroundFuzzStore.getState().counterexample === null &&
       this.#round < this.#rounds &&
-      stuck < MAX_STUCK_ROUNDS
+      failures.length < MAX_FAILED_ROUNDS
     ) {
       const onProgress = (progress: FuzzProgress): void => this.#publishProgress(progress);
       const order = { target: { code }, seed: this.#round + 1, budget: { events: ROUND_EVENTS }, clean: this.#lastPassingSource };
       const end = await startJob('hunt', order, { signal, onProgress, queue: LANE });
-      if (signal.aborted) return;
+      if (signal.aborted || end.is === 'cancelled') return;
       this.#round += 1;
       if (end.is !== 'done') {
-        stuck += 1;
+        failures.push(end);
+        // A failed round has tested nothing, so another takes its place.
+        this.#rounds += 1;
         continue;
       }
       this.#publishProgress(end.result);
       this.#runCounts = sumFuzzRunCounts(this.#runCounts, end.result);
       if (end.result.counterexample === null) this.#lastPassingSource = code.text;
     }
-    if (!signal.aborted) backgroundFuzzStore.setState({ phase: stuck < MAX_STUCK_ROUNDS ? 'resting' : 'stuck' });
+    const failure = failures[MAX_FAILED_ROUNDS - 1] ?? null;
+    if (!signal.aborted) backgroundFuzzStore.setState({ phase: failure === null ? 'resting' : 'stopped', failure });
   }
 
   #publishProgress(progress: FuzzProgress): void {

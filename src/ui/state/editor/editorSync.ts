@@ -17,6 +17,7 @@ import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, openTabs, trustCode } from '../../../session/page/code/consent.ts';
 import { createInheritedTabStorage, createSessionStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
+import type { SandboxFailure } from '../../../session/sandbox/sandboxThread.ts';
 import type { Diagnostic } from '../../../trace/userCodeReport.ts';
 import { changedLineRange } from '../../../base/lineDiff.ts';
 import type { EventId } from '../../../trace/ids.ts';
@@ -49,8 +50,8 @@ export interface CodeLoadCheckResult {
   /** False if the source can't be loaded, in which case the nodes keep their current code. */
   readonly runs: boolean;
   readonly slips: readonly Diagnostic[];
-  /** The check didn't finish and was terminated, so no line can be blamed. */
-  readonly stuck?: true;
+  /** Why the check didn't finish. No line can be blamed then. */
+  readonly failure?: SandboxFailure;
 }
 
 interface EditorSyncState {
@@ -198,7 +199,7 @@ class EditorSync {
     const known = editorSyncStore.getState().checked;
     // A document opens before its run does, so the run on the stage may still be that of another exercise.
     const rule = open.name === SHARED_CODE_DOCUMENT_NAME ? code.rule : /^rule\/(.+)/.exec(open.place ?? '')?.[1];
-    const checked = known?.text === text && known.stuck === undefined ? known : await checkCodeInSandbox(text, rule, signal);
+    const checked = known?.text === text && known.failure === undefined ? known : await checkCodeInSandbox(text, rule, signal);
     if (signal.aborted) return;
     editorSyncStore.setState({ checked });
     if (!checked.runs) return;
@@ -206,7 +207,8 @@ class EditorSync {
     const before = open.kept.beforeLastChange();
     if (remakes && open.remakes !== false && (had !== text || code.text !== text)) {
       const end = await (await this.#page.code()).remake({ ...code, text });
-      if (end === 'stopped' && !signal.aborted) editorSyncStore.setState({ checked: { ...checked, runs: false, stuck: true } });
+      if (end === 'stopped' && !signal.aborted)
+        editorSyncStore.setState({ checked: { ...checked, runs: false, failure: { is: 'stuck' } } });
       if (end !== 'done') return;
       const remadeAt = this.#page.first.store.getState().frame.eventCount;
       editorSyncStore.setState({
@@ -226,7 +228,8 @@ export async function checkCodeInSandbox(text: string, rule: string | undefined,
   await openTabs.ready;
   trustCode(text);
   const end = isCodeTrusted(text) ? await startJob('checkCode', { text, rule }, signal && { signal }) : null;
-  return end?.is === 'done' ? { text, ...end.result } : { text, runs: false, slips: [], stuck: true };
+  if (end?.is === 'done') return { text, ...end.result };
+  return { text, runs: false, slips: [], failure: end?.is === 'failed' ? end : { is: 'stuck' } };
 }
 
 const syncs = new WeakMap<PageController, EditorSync>();

@@ -9,6 +9,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { isCodeTrusted, trustCode } from '../../../session/page/code/consent.ts';
 import { startJob } from '../../../session/sandbox/jobs.ts';
+import type { SandboxFailure } from '../../../session/sandbox/sandboxThread.ts';
 import { editorStore, registerFailedTestPlayback } from './editorStore.ts';
 import { type ResultWithGradedCode, useIsResultStale } from './staleness.ts';
 import { loadWords } from '../language.tsx';
@@ -23,8 +24,8 @@ const DEBOUNCE_MS = 140;
 interface RuleState extends ResultWithGradedCode {
   /** The id of the exercise that the other fields refer to. */
   readonly place: string | null;
-  /** The latest verdict, or null if there is none yet. `stuck` means that the code didn't return and was terminated. */
-  readonly verdict: RuleVerdict | { readonly is: 'stuck' } | null;
+  /** The latest verdict, or null if there is none yet. A sandbox failure takes its place if grading didn't finish. */
+  readonly verdict: RuleVerdict | SandboxFailure | null;
   /** The run on the stage. It stays there while the source has an error. */
   readonly scene: RuleExampleRun | null;
 }
@@ -126,7 +127,7 @@ class LiveRuleGrader {
       if (!isCodeTrusted(text)) return onVerdict({ is: 'stuck' });
       const request = { rule: place.exercise.rule, text, shown: ruleStore.getState().scene?.name ?? null };
       void startJob('rule', request, { signal, onProgress: onVerdict }).then((end) =>
-        end.is === 'cancelled' || signal.aborted ? resolve(false) : onVerdict(end.is === 'done' ? end.result : { is: 'stuck' }),
+        end.is === 'cancelled' || signal.aborted ? resolve(false) : onVerdict(end.is === 'done' ? end.result : end),
       );
     });
   }

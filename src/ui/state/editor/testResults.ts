@@ -16,9 +16,9 @@ import { type CoursePart, longRunningTests } from '../../../grader/testList.ts';
 import type { CodeGradeResult, GradeRequest, TestVerdict } from '../../../grader/testVerdict.ts';
 import { plainText } from '../../../i18n/text.ts';
 import type { PageController } from '../../../session/contract/page.ts';
+import type { EditorTestResult } from '../../../session/homework/codeGrade.ts';
 import {
   type CodeAnswer,
-  type CodeTestResult,
   type CodeTask,
   readCodeAnswerLink,
   readCodeTaskLink,
@@ -97,7 +97,7 @@ interface TestResultsState extends ResultWithGradedCode {
   /** The verdicts for `text`, by `testKeyOf`. */
   readonly verdicts: ReadonlyMap<string, TestVerdict>;
   /** The overall result, or null while tests are running. */
-  readonly result: CodeTestResult | null;
+  readonly result: EditorTestResult | null;
   /** The grader's full report. Null while tests are running, or if they didn't finish. */
   readonly summary: CodeGradeResult | null;
   /** The key of the test that the user has selected. */
@@ -274,8 +274,8 @@ class LiveTestRunner {
     const summary = end.is === 'done' ? end.result : null;
     if (summary !== null && request.quick !== true) this.#complete = { request, result: summary };
     const all = summary?.verdicts ?? [];
-    const result: CodeTestResult =
-      end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : { kind: 'stuck' };
+    const unfinished: EditorTestResult = end.is === 'failed' ? { kind: 'gradingFailed', error: end.error } : { kind: 'stuck' };
+    const result = end.is === 'done' ? summarizeTestVerdicts(coursePartOfExercise(open.place), text, all) : unfinished;
     verdictStore.setState({ text, verdicts: new Map(all.map((verdict) => [testKeyOf(verdict), verdict])), result, summary });
     registerFailedTestPlayback(result.kind === 'notYet' ? () => void this.play() : null);
     const place = findCourseExercise(open.place);
