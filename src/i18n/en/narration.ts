@@ -333,6 +333,10 @@ function question(asked: SuggestedWhyQuestion): string {
       return `Why does ${asked.about.node} need two majorities?`;
     case 'stepDown':
       return `Why did ${asked.node} step down?`;
+    case 'new':
+      return `Why does ${asked.about.node} do nothing?`;
+    case 'getsSnapshot':
+      return `Why does ${asked.about.node} get a snapshot?`;
     case 'gotSnapshot':
       return `Why did ${asked.node} get a snapshot?`;
     case 'down':

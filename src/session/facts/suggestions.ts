@@ -4,7 +4,7 @@ import type { DictCommand, NodeId } from '../../raft/types.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { ClusterSelection, ClusterState } from '../contract/cluster.ts';
 import type { Frame, NodeFrame } from '../contract/frame.ts';
-import { firstConflictIndex, highestCommittedIndex, leadershipInFrame, currentLeader, logEntryAt } from './clusterFacts.ts';
+import { firstConflictIndex, highestCommittedIndex, leadershipInFrame, currentLeader, logEntryAt, canSend } from './clusterFacts.ts';
 import { eventAt } from './eventWindow.ts';
 import type { FaultResult } from './headline/faultResults.ts';
 import { narrationFacts } from './headline/narrationFacts.ts';
@@ -78,6 +78,7 @@ type SelectionOf<K extends ClusterSelection['kind']> = Extract<ClusterSelection,
 export type SuggestedWhyQuestion =
   /** `hopeless` is true if the question is about a candidate that cannot win. */
   | { readonly kind: 'thinksItLeads' | 'notElected' | 'leads' | 'joint'; readonly about: SelectionOf<'node'>; readonly hopeless?: boolean }
+  | { readonly kind: 'new' | 'getsSnapshot'; readonly about: SelectionOf<'node'> }
   | { readonly kind: 'down'; readonly about: SelectionOf<'node'>; readonly hasStopped: boolean }
   | { readonly kind: 'waits' | 'committed'; readonly about: SelectionOf<'entry'>; readonly write: DictCommand }
   | { readonly kind: 'stepDown' | 'gotSnapshot'; readonly about: SelectionOf<'event'>; readonly node: NodeId }
@@ -108,9 +109,28 @@ export function suggestWhyQuestion({ frame, events }: Pick<ClusterState, 'frame'
   }
   if (old.has(leader.id)) return { kind: 'thinksItLeads', about: of(leader) };
   if (write === undefined || write.entry === null || logEntryAt(leader, write.entry.index)?.term !== write.entry.term)
-    return { kind: isJoint(leader.config) ? 'joint' : 'leads', about: of(leader) };
+    return isJoint(leader.config) ? { kind: 'joint', about: of(leader) } : questionUnderStableLeader(frame, leader);
   const about = { kind: 'entry', node: leader.id, index: write.entry.index } as const;
   return { kind: write.fate === 'committed' ? 'committed' : 'waits', about, write: write.command };
+}
+
+/** Asks about a node that is receiving a snapshot or waits to be added, and otherwise about the election. */
+function questionUnderStableLeader(frame: Frame, leader: NodeFrame): SuggestedWhyQuestion {
+  const running = frame.nodes.filter(({ status }) => status === 'up');
+  const receiver = running.find(({ id, commitIndex, leaderId, currentTerm }) => {
+    const progress = leader.progress[id];
+    const follows = leaderId === leader.id && currentTerm === leader.currentTerm && canSend(frame, leader.id, id);
+    return follows && progress?.state === 'snapshot' && progress.snapshotIndex > commitIndex;
+  });
+  if (receiver !== undefined) return { kind: 'getsSnapshot', about: { kind: 'node', node: receiver.id } };
+  const newcomer = running.find(
+    (node) =>
+      leader.progress[node.id] === undefined &&
+      node !== leader &&
+      membershipStatus(node.config, node.id) === 'outside' &&
+      node.currentTerm === 0,
+  );
+  return { kind: newcomer === undefined ? 'leads' : 'new', about: { kind: 'node', node: (newcomer ?? leader).id } };
 }
 
 /** Returns the question about the event that explains the outcome in the headline, if there is such an event. */

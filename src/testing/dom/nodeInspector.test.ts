@@ -77,3 +77,14 @@ it('previews the crash of a leader without changing the run', async () => {
   expect(preview).toContain('S1, S3, S4 and S5 could win');
   expect(await cluster.now()).toEqual(before);
 });
+
+it('shows the Membership menu of a new node, which its explanation names', async () => {
+  const { cluster } = await openPage();
+  await cluster.leader();
+  await click(/^S1, follower/);
+  expect(screen.queryByText('Membership')).toBeNull();
+  await cluster.step({ addNode: 'S6' });
+  await click(/^S6, /);
+  expect(screen.getByTestId('inspector').textContent).toContain('in its Membership menu');
+  expect(screen.getByText('Membership').tagName).toBe('BUTTON');
+});

@@ -70,11 +70,15 @@ it.each([
   expect(player.text).toEqual(before.text);
 });
 
-it('names the controls that add a new node', async () => {
+it('asks about a new node until it is being added, and names the controls that add it', async () => {
   const player = await Player.start();
   await player.give({ type: 'addNode', node: 'S6' });
   const { voter, learner } = membershipActionWords.labels;
+  expect(player.text.question).toBe('Why does S6 do nothing?');
+  expect(why(player, 'S6')).toContain(player.text.question);
   expect(why(player, 'S6')).toContain(`choose ${voter} or ${learner}`);
+  await player.give(change(ALL, 'S6'));
+  expect(player.text.question).toBe('Why did S2 win?');
 });
 
 it('mentions the step-down under a write that was made meanwhile', async () => {

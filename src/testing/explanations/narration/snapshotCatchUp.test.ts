@@ -9,6 +9,7 @@ import { eventAt } from '../../../session/facts/eventWindow.ts';
 import { suggestWhyQuestion } from '../../../session/facts/suggestions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
+import { why } from '../why/answerText.testkit.ts';
 import { Player, WRITE } from './player.testkit.ts';
 
 const crash: RunCommand = { type: 'crash', node: 'S4' };
@@ -63,11 +64,13 @@ it.each([
   expect(JSON.stringify(player.text)).not.toContain('snapshot');
 });
 
-it('doesn’t report a snapshot whose transfer broke off', async () => {
+it('asks about a snapshot on its way, and doesn’t report one whose transfer broke off', async () => {
   const player = await missEntries(crash, { snapshotChunkBytes: 10 });
   await player.give(restart);
   await player.wait(100);
   expect(player.page.node('S4').incoming).not.toBeNull();
+  expect(player.text.question).toBe('Why does S4 get a snapshot?');
+  expect(why(player, 'S4')).toContain(player.text.question);
   await player.give({ type: 'crash', node: 'S2' });
   await player.give(crash);
   await player.give(restart);

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../raft/types.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
+import { memberActionsOf, leaderTransferTargets, membershipStatus } from '../../../session/facts/members/memberFacts.ts';
 import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
 import { isFreePlayRun } from '../../../session/facts/story/storyMoments.ts';
 import { messagesInFlightTo, availableWhatIfSteps, toHypotheticalInput, explainWhatIf } from '../../../session/facts/why/whatIf.ts';
@@ -259,7 +259,8 @@ function NodeActions({ node }: { node: NodeFrame }) {
   const { more } = useInspectionWords().yourTurn;
   // Collapse the rarer actions only in free play, because a lesson may ask the user for any of them.
   const free = useClusterState(isFreePlayRun);
-  const folds = !useShowsEverything() && free;
+  // The answer about a node that isn't a member points to its Membership menu.
+  const folds = !useShowsEverything() && free && membershipStatus(node.config, node.id) !== 'outside';
   const [open, setOpen] = useState(false);
   const cluster = useCluster();
   const { id: name, status, role } = node;
