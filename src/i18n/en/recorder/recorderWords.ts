@@ -39,7 +39,14 @@ export const recorderWords = {
   namedNodes: (names: RecordedStepResult['names']) =>
     names.length === 0 ? '' : `${names.map(([, id]) => id ?? 'no node').join(', ')} in this run`,
   moment: ({ event, time }: StoryPlaybackPosition, isManual: boolean) => (isManual ? `event ${event}` : `${(time / 1000).toFixed(3)} s`),
-  statuses: { passes: 'passes', fails: 'fails', done: 'done', noEffect: 'no effect', notReached: 'not reached' },
+  statuses: {
+    passes: 'passes',
+    vacuous: 'has a check that can’t fail',
+    fails: 'fails',
+    done: 'done',
+    noEffect: 'no effect',
+    notReached: 'not reached',
+  },
   problem: describeProblem,
   vacuous: (part: VacuousPart) =>
     part.mistake === 'notWritten'

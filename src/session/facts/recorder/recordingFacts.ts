@@ -5,8 +5,8 @@ import type { Frame } from '../../contract/frame.ts';
 import type { RecordedStepResult, RecordingResults } from '../../contract/recording.ts';
 import { hasPlaybackReachedMoment } from '../story/storyMoments.ts';
 
-/** `done` is for a step that checks nothing. */
-export type RecordedStepStatus = 'passes' | 'fails' | 'done' | 'noEffect' | 'notReached';
+/** `done` is for a step that isn't an assertion. `vacuous` is for an assertion that passes, but has a check that can't fail. */
+export type RecordedStepStatus = 'passes' | 'vacuous' | 'fails' | 'done' | 'noEffect' | 'notReached';
 
 /** The waits that the recorder adds by itself. Users don't think of them as their assertions. */
 const PLAIN_WAITS = ['{"leader":{"not":null}}', '{"agree":[]}'];
@@ -21,7 +21,8 @@ export function isAssertionStep(step: StepDocument): boolean {
 export function statusOfStep(step: StepDocument, result: RecordedStepResult | undefined): RecordedStepStatus {
   if (result === undefined) return 'notReached';
   if (result.problem !== null) return result.problem.kind === 'idle' ? 'noEffect' : 'fails';
-  return isAssertionStep(step) ? 'passes' : 'done';
+  if (!isAssertionStep(step)) return 'done';
+  return result.vacuous === undefined ? 'passes' : 'vacuous';
 }
 
 export interface RecordingVerdict {
@@ -42,7 +43,7 @@ export function judgeRecording({ steps = [] }: ScenarioDocument, results: Record
   const statuses = steps.map((step, i) => statusOfStep(step, results.steps[i]));
   return {
     assertions: steps.filter(isAssertionStep).length,
-    passed: statuses.filter((status) => status === 'passes').length,
+    passed: statuses.filter((status) => status === 'passes' || status === 'vacuous').length,
     failing: statuses.flatMap((status, i) => (status === 'fails' ? [i] : [])),
     ineffective: statuses.flatMap((status, i) => (status === 'noEffect' ? [i] : [])),
     vacuous: results.steps.flatMap(({ vacuous }, i) => (vacuous === undefined ? [] : [i])),

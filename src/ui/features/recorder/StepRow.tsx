@@ -1,6 +1,6 @@
 // One row of the list of steps: its sentence, its result, and the controls that move, change or delete it.
 
-import { BookOpen, Check, Ellipsis, GripVertical, Minus, Trash2, X } from 'lucide-react';
+import { BookOpen, Check, Ellipsis, GripVertical, Minus, Trash2, TriangleAlert, X } from 'lucide-react';
 import { type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
@@ -31,7 +31,7 @@ interface StepRowProps {
   readonly isAhead: boolean;
 }
 
-const statusIcons = { passes: Check, fails: X, noEffect: Minus, notReached: Minus, done: null };
+const statusIcons = { passes: Check, vacuous: TriangleAlert, fails: X, noEffect: Minus, notReached: Minus, done: null };
 const DRAG_TYPE = 'application/x-raft-step';
 
 const move = (page: PageController, from: number, to: number) =>

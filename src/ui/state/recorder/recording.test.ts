@@ -10,7 +10,7 @@ import { addWaits, moveStep, spliceSteps } from '../../../scenarios/recording/ed
 import { runScenario } from '../../../scenarios/runner.ts';
 import { offerAssertions } from '../../../session/facts/recorder/assertionOffers.ts';
 import { findNodeObstacle } from '../../../session/facts/recorder/failingNodes.ts';
-import { judgeRecording } from '../../../session/facts/recorder/recordingFacts.ts';
+import { judgeRecording, statusOfStep } from '../../../session/facts/recorder/recordingFacts.ts';
 import { createSameThreadSimulation } from '../../../session/engine/inlineWorld.ts';
 import { latestViolation } from '../../../session/facts/brokenInvariants.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
@@ -273,6 +273,7 @@ describe('recording', () => {
     await editRecording(page, (document) => spliceSteps(document, 0, 1, [write('plum')]), 0);
     expect(verdict()).toBe('The assertion passes in this run, but step 2 has a check that can’t fail.');
     expect(words.vacuous(assertDefined(results().steps[1]?.vacuous, 'the note'))).toMatch(/^No earlier step writes that/);
+    expect(statusOfStep({ expect: isAbsent }, results().steps[1])).toBe('vacuous');
   });
 
   it('refuses to move a step before the one that names its node, without a step number', async () => {
