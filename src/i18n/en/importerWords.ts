@@ -105,6 +105,8 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
     'Not decided yet: the lines so far would violate it, but a late line could explain them. End the input, or check the files without following them.',
   termAssumed: () =>
     'Not decided: a line without a term would violate it, unless its node’s term had changed. Print and match the term with each role and vote.',
+  mayPrecedeLoad: () =>
+    'Not decided: a node restarts in term 0. It has lost its term, unless it printed that line before it loaded its state. Print the "start" line after loading.',
   mayHaveRestarted: () =>
     'Not decided: a commit index falls, as it may after a restart. Add a group (?<start>…) that matches the first line of a process.',
   lastLineOpen: () =>

@@ -20,56 +20,9 @@ import { checkMajorities } from './majorities/checkMajorities.ts';
 import { LeaderDecisionCollector } from './majorities/leaderDecisions.ts';
 import { NodeLogTracker } from './nodeLogs.ts';
 import { SendCoverage } from './sendCoverage.ts';
+import { TermZeroRestarts } from './termZeroRestarts.ts';
 import type { TraceStateCheckResult } from './traceStates.ts';
-
-/** A vote, as logged either by the voter or by the candidate that received it. */
-export interface ReportedVote {
-  readonly voter: NodeId;
-  readonly term: Term;
-  readonly candidate: NodeId;
-  /** The number of the voter's process lifetime in which it logged the vote. Null if the candidate logged receiving it. */
-  readonly life: number | null;
-  /** The index of the event. */
-  readonly at: number;
-}
-
-/**
- * Detects two votes by one node in one term.
- *
- * A vote is written to disk before it is sent, but it is logged as soon as it is decided, so a crash in between can undo it. Two
- * votes therefore conflict only if the voter logged both in the same process lifetime, if candidates received both, or if one
- * was received before the voter cast the other.
- */
-class VoteRegistry {
-  readonly #votes = new Map<string, ReportedVote[]>();
-
-  isNew(key: string): boolean {
-    return !this.#votes.has(key);
-  }
-
-  /** Records a vote, and returns an earlier vote that conflicts with it, or null. `key` identifies the cluster, the term and the voter. */
-  add(key: string, vote: ReportedVote): ReportedVote | null {
-    const known = this.#votes.get(key) ?? [];
-    this.#votes.set(key, known);
-    const isKnown = known.some(({ candidate, life }) => candidate === vote.candidate && life === vote.life);
-    if (!isKnown) known.push(vote);
-    return known.find(({ candidate, life }) => candidate !== vote.candidate && life === vote.life) ?? null;
-  }
-
-  /**
-   * Yields each received vote that its voter replaced after a restart. Clocks may differ, so the voter's own lines must confirm the
-   * order: it logged the received vote before that restart, and never after it.
-   */
-  *forgottenVotes(): Generator<readonly [key: string, received: ReportedVote, next: ReportedVote]> {
-    for (const [key, votes] of this.#votes) {
-      const received = votes.find(({ life }) => life === null);
-      if (received === undefined) continue;
-      const lastLife = votes.findLast(({ candidate, life }) => life !== null && candidate === received.candidate)?.life ?? Infinity;
-      const next = votes.find(({ life, at }) => life !== null && life > lastLife && at > received.at);
-      if (next !== undefined) yield [key, received, next];
-    }
-  }
-}
+import { type ReportedVote, VoteRegistry } from './voteRegistry.ts';
 
 /** The number of events between two yields. */
 const EVENTS_PER_YIELD = 20_000;
@@ -157,6 +110,7 @@ class EventChecker {
   readonly #electionSafety: LogCheckAccumulator;
   readonly #oneVote: LogCheckAccumulator;
   readonly #monotoneTerm: LogCheckAccumulator;
+  readonly #termZeroRestarts: TermZeroRestarts;
   readonly #monotoneCommit: LogCheckAccumulator;
   readonly #commitWithinLog: LogCheckAccumulator;
   readonly #receiveHasSend: LogCheckAccumulator;
@@ -196,6 +150,7 @@ class EventChecker {
     this.#electionSafety = new LogCheckAccumulator('electionSafety', trace, { needsPair: true });
     this.#oneVote = new LogCheckAccumulator('oneVote', trace, { needsPair: true });
     this.#monotoneTerm = new LogCheckAccumulator('monotoneTerm', trace, { needsPair: true });
+    this.#termZeroRestarts = new TermZeroRestarts(trace, this.#monotoneTerm);
     this.#monotoneCommit = new LogCheckAccumulator('monotoneCommit', trace, { needsPair: true });
     this.#commitWithinLog = new LogCheckAccumulator('commitWithinLog', trace);
     this.#receiveHasSend = new LogCheckAccumulator('receiveHasSend', trace);
@@ -206,6 +161,7 @@ class EventChecker {
 
   /** Returns the verdicts on leaders, votes, terms, commit indexes and messages. Call it after the last event. */
   verdicts(): LogCheckVerdict[] {
+    this.#termZeroRestarts.end();
     for (const conflict of this.#votes.forgottenVotes()) this.#reportTwoVotes(...conflict);
     return [this.#electionSafety, this.#oneVote, this.#monotoneTerm, this.#monotoneCommit, this.#commitWithinLog, this.#receiveHasSend].map(
       ({ verdict }) => verdict,
@@ -233,8 +189,10 @@ class EventChecker {
       lane.start = at;
       lane.awaitsTerm = true;
       lane.life += 1;
+      this.#termZeroRestarts.endProcess(event.lane);
     }
     if (lane.awaitsTerm) this.#checkRestart(event, lane, cluster, at);
+    this.#termZeroRestarts.add(event);
     if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
     this.#checkVotes(event, lane, cluster, at);
@@ -249,7 +207,7 @@ class EventChecker {
    * Checks that the term survives a restart (Figure 2). Only a node that has lost its data or was restored from a backup may
    * start again.
    */
-  #checkRestart({ reported, lane }: ImportedEvent, known: CheckedLane, cluster: number, at: number): void {
+  #checkRestart({ reported, lane, file }: ImportedEvent, known: CheckedLane, cluster: number, at: number): void {
     const { term } = reported;
     const { durableTerm } = known;
     this.#monotoneTerm.hasPair ||= typeof term === 'number' && durableTerm !== null && this.#isLater(at, durableTerm.at);
@@ -263,8 +221,10 @@ class EventChecker {
       this.#logRules[cluster] = undefined;
     } else if (typeof term === 'number' && durableTerm !== null && term < durableTerm.is) {
       known.durableTerm = null;
-      if (term > 0 && this.#isLater(at, durableTerm.at))
-        this.#monotoneTerm.add(String(at), { kind: 'termForgotten', lane, from: durableTerm.is, to: term, events: [durableTerm.at, at] });
+      if (!this.#isLater(at, durableTerm.at)) return;
+      const violation = { kind: 'termForgotten', lane, from: durableTerm.is, to: term, events: [durableTerm.at, at] } as const;
+      if (term > 0) this.#monotoneTerm.add(String(at), violation);
+      else if (this.#trace.files[file]?.format === 'raftLine') this.#termZeroRestarts.begin(violation);
     }
   }
 
@@ -275,12 +235,14 @@ class EventChecker {
       if (typeof term === 'number' && lane?.term?.is === term && term > (lane.durableTerm?.is ?? 0)) lane.durableTerm = lane.term;
     };
     const { reported, kind, receives } = event;
-    const isLoaded =
-      (kind === 'log' && reported.commit !== undefined && this.#trace.files[event.file]?.format === 'etcd') || own.start === at;
-    if (isLoaded || (reported.role === 'leader' && own.node.voters?.length !== 1 && this.#trace.files[event.file]?.isServerLog === true))
-      markDurable(own, reported.term);
+    const { format, isServerLog } = this.#trace.files[event.file] ?? {};
+    if ((kind === 'log' && reported.commit !== undefined && format === 'etcd') || own.start === at) markDurable(own, reported.term);
+    // An `@raft` line may leave out a term that hasn't changed.
+    const wonTerm = format === 'raftLine' ? own.term?.is : isServerLog === true ? reported.term : null;
+    if (reported.role === 'leader' && own.node.voters?.length !== 1) markDurable(own, wonTerm);
     const message = receives === null ? undefined : this.#trace.messages[receives];
-    if (message?.type === 'AppendEntries' || (message?.type === 'RequestVoteReply' && message.granted === true))
+    const isPromise = message?.type === 'RequestVoteReply' || (message?.type === 'AppendEntriesReply' && format === 'raftLine');
+    if (message?.type === 'AppendEntries' || (isPromise && message.granted === true))
       markDurable(this.#lanes[this.#laneOf.get(`${cluster} ${message.from}`) ?? -1], message.term);
   }
 
@@ -321,10 +283,23 @@ class EventChecker {
   }
 
   /** Checks that a node votes once per term, using its own lines and those of the candidates that received its vote (paper §5.2). */
-  #checkVotes({ reported, lane, receives }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
+  #checkVotes({ reported, lane, sends, receives, file }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
     const voter = this.#trace.lanes[lane]?.node ?? '';
     if (typeof reported.vote === 'string' && node.term !== null)
       this.#addVote(cluster, { voter, term: node.term, candidate: reported.vote, life, at });
+    for (const sent of this.#trace.files[file]?.format === 'raftLine' ? sends : []) {
+      const { type, granted, term, to } = this.#trace.messages[sent] ?? {};
+      // Some programs put their previous term into the reply, which then says nothing about the term of the vote.
+      if (
+        type === 'RequestVoteReply' &&
+        granted === true &&
+        typeof term === 'number' &&
+        term === node.term &&
+        to !== undefined &&
+        to !== node.vote
+      )
+        this.#addVote(cluster, { voter, term, candidate: to, life, at });
+    }
     const message = receives === null ? undefined : this.#trace.messages[receives];
     if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
     this.#addVote(cluster, { voter: message.from, term: message.term, candidate: message.to, life: null, at });

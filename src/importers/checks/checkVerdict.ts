@@ -115,6 +115,8 @@ export type CheckUndecidedReason =
   | 'lastLineOpen'
   /** The rule would be violated if a line in which the user's expression finds no term is in the node's previous term. */
   | 'termAssumed'
+  /** A node restarts in term 0, but may have printed that line before it loaded its term. */
+  | 'mayPrecedeLoad'
   /** A commit index falls, and the user's expression has no group that would show a restart. */
   | 'mayHaveRestarted';
 

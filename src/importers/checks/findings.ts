@@ -52,13 +52,15 @@ export class LogCheckAccumulator {
     if (this.#reportedKeys.has(key)) return;
     if (violation.events.some((event) => this.#appliesTo[this.#trace.events.get(event)?.file ?? -1] === false)) return;
     const doubt = this.#reasonToDoubt(violation);
-    if (doubt !== null) {
-      if (this.#doubt?.why !== doubt) this.#doubt = { why: doubt, conflict: violation };
-      return;
-    }
+    if (doubt !== null) return this.addDoubt(doubt, violation);
     this.#reportedKeys.add(key);
     this.#count += 1;
     if (this.#found.length < MAX_STORED_VIOLATIONS) this.#found.push(violation);
+  }
+
+  /** Makes the check undecided, unless it is violated. */
+  addDoubt(why: CheckUndecidedReason, conflict: EventViolation): void {
+    if (this.#doubt?.why !== why) this.#doubt = { why, conflict };
   }
 
   get verdict(): LogCheckVerdict {

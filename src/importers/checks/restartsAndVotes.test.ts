@@ -1,0 +1,61 @@
+// Tests the checks of terms across a restart, and of votes that only a sent reply shows, in `@raft` lines.
+import { describe, expect, it } from 'vitest';
+import { importTexts, verdictOf } from '../read.testkit.ts';
+import type { LogCheckId } from './checkVerdict.ts';
+
+/** Returns the result of a check, or the reason why it is undecided. Lines are S1's unless they name another node. */
+function judge(check: LogCheckId, ...lines: readonly object[]): string | undefined {
+  const text = lines.map((line, t) => `@raft ${JSON.stringify({ t, n: 'S1', ...line })}\n`).join('');
+  const verdict = verdictOf(importTexts(text), check);
+  return verdict?.result === 'undecided' ? verdict.why : verdict?.result;
+}
+
+describe('a restart in a lower term', () => {
+  const acknowledgement = { type: 'AppendEntriesReply', term: 5, ok: true };
+  const durable = {
+    won: [{ role: 'candidate', term: 5 }, { role: 'leader' }],
+    loaded: [{ term: 4 }, { start: true, term: 5 }],
+    acknowledged: [
+      { term: 5, send: { ...acknowledgement, to: 'S2' } },
+      { n: 'S2', recv: { ...acknowledgement, from: 'S1' } },
+    ],
+  };
+  const inTermZero = (...later: object[]) => judge('monotoneTerm', ...durable.won, { start: true, term: 0 }, ...later);
+
+  it.for(Object.entries(durable))('is a violation after a term that the node %s', ([, before]) => {
+    expect(judge('monotoneTerm', ...before, { start: true, term: 3 })).toBe('violated');
+    expect(judge('monotoneTerm', ...before, { start: true, term: 5 })).toBe('holds');
+  });
+
+  it('is no violation if the crash may have come before the term was saved', () => {
+    expect(judge('monotoneTerm', { term: 4 }, { role: 'candidate', term: 5 }, { start: true, term: 4 })).toBe('holds');
+    expect(judge('monotoneTerm', { term: 4, voters: ['S1'] }, { role: 'leader', term: 5 }, { start: true, term: 4 })).toBe('holds');
+  });
+
+  it('is a violation in term 0 if the node goes on from there', () => {
+    expect(inTermZero({ role: 'candidate', term: 1 })).toBe('violated');
+    expect(inTermZero({ send: { type: 'PreVote', to: 'S2', term: 1 } })).toBe('violated');
+    expect(inTermZero({ term: 5, recv: { type: 'AppendEntries', from: 'S2', term: 5 } })).toBe('violated');
+  });
+
+  it('is undecided in term 0 if the node may have loaded its term only afterwards', () => {
+    expect(inTermZero()).toBe('mayPrecedeLoad');
+    expect(inTermZero({ send: { type: 'RequestVote', to: 'S2', term: 6 } })).toBe('mayPrecedeLoad');
+    expect(inTermZero({ log: [] }, { term: 5 }, { send: { type: 'PreVote', to: 'S2', term: 6 } })).toBe('mayPrecedeLoad');
+    expect(inTermZero({ start: true, term: 5, recv: { type: 'AppendEntries', from: 'S2', term: 5 } })).toBe('mayPrecedeLoad');
+  });
+});
+
+describe('a granted vote that the node sends', () => {
+  const grant = (to: string, term: number) => ({ send: { type: 'RequestVoteReply', to, term, ok: true } });
+
+  it('conflicts with another in the same term', () => {
+    expect(judge('oneVote', { term: 3, ...grant('S2', 3) }, grant('S3', 3))).toBe('violated');
+    expect(judge('oneVote', { term: 3, vote: 'S2' }, grant('S3', 3))).toBe('violated');
+    expect(judge('oneVote', { term: 3, ...grant('S2', 3) }, { term: 4, ...grant('S3', 4) })).toBe('holds');
+  });
+
+  it('isn’t counted for the previous term that its reply names', () => {
+    expect(judge('oneVote', { term: 3, vote: 'S2' }, { term: 4, vote: 'S3', ...grant('S3', 3) })).toBe('holds');
+  });
+});
