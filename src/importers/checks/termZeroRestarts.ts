@@ -22,12 +22,13 @@ export class TermZeroRestarts {
     this.#open.set(violation.lane, violation);
   }
 
-  /** A node has lost its term if it sends a message in a lower one, enters a lower one, or gets it back only from a message. */
-  add({ lane, reported: { term }, sends, receives }: ImportedEvent): void {
+  /** A node has lost its term if it goes on in a lower one, campaigns for it again, or gets it back only from a message. */
+  add({ lane, reported: { term, role }, sends, receives }: ImportedEvent): void {
     const violation = this.#open.get(lane);
     if (violation === undefined) return;
     const hasTermAgain = [term, ...sends.map((sent) => this.#messages[sent]?.term)].some((each) => (each ?? 0) >= violation.from);
-    if (hasTermAgain && receives === null) return this.endProcess(lane);
+    const campaignsAgain = term === violation.from && (role === 'candidate' || role === 'leader');
+    if (hasTermAgain && !campaignsAgain && receives === null) return this.endProcess(lane);
     if (receives === null && sends.length === 0 && (term ?? 0) === 0) return;
     this.#open.delete(lane);
     this.#result.add(String(violation.events[1]), violation);

@@ -164,7 +164,9 @@ class TenureBuilder {
    */
   #repeatsOwnTerm(leader: string, term: number, { kind, by, at }: LossEvidenceLine): boolean {
     const before = this.#lastShownBy.get(by);
-    if (before === undefined || term > before.term || this.#evidence.parts.logs.length === 0) return false;
+    if (before === undefined || term > before.term) return false;
+    // A user's program that repeats the newest term has two leaders in it, which the report must go on to say.
+    if (this.#evidence.parts.logs.length === 0 && (kind !== 'won' || term >= (this.all.at(-1)?.term ?? 0))) return false;
     const isLoggedSince = (logged: LeaderLossEvidenceKind, member: string): boolean =>
       (this.#evidence.lastUpTo([logged], at, member)?.latest ?? -Infinity) > before.at;
     const isNewElection = term < before.term || kind === 'won' || isLoggedSince('termReset', leader === before.leader ? leader : by);
