@@ -34,6 +34,12 @@ export type ImportWarningKind =
   | 'halfLine'
   /** A field has a value that the format doesn't allow, and was ignored. */
   | 'badField'
+  /** An `@raft` line has a field such as `votedFor` instead of `vote`, which was ignored. */
+  | 'misnamedField'
+  /** The `t` of an `@raft` line isn't a number, and was ignored. */
+  | 'timeNotNumber'
+  /** The `t` of an `@raft` line looks like seconds since 1970, and was read as milliseconds. */
+  | 'timeInSeconds'
   /** A trace file of the playground skips event numbers. */
   | 'eventsMissing'
   /** A trace file of the playground has neither node states nor the results of its run's checks. */
@@ -66,7 +72,7 @@ export interface ImportWarning extends LineRef {
   readonly archive?: ArchiveKind;
   /** For `unknownFormat`: the system that wrote the file, if it was recognised. */
   readonly system?: UnsupportedSystem;
-  /** For `badField`: the name of the first invalid field. For `writerUnknown`: the group of an expression that didn't match. */
+  /** For `badField` and `misnamedField`: the name of the first invalid field. For `writerUnknown`: the group of an expression that didn't match. */
   readonly field?: string;
   /** For `mixed`: the format of the other lines. */
   readonly format?: LogFormatId;

@@ -19,7 +19,7 @@ import type {
 import type { LogTimeMs, Timestamp } from './timestamps.ts';
 import { DayResolver } from './timesOfDay.ts';
 import type { LogFormatId } from './references.ts';
-import type { WarningCollector } from './importWarnings.ts';
+import type { ImportWarningKind, WarningCollector } from './importWarnings.ts';
 import { EvidenceCollector } from './why/evidenceCollector.ts';
 
 /** The send or the receipt of a message, as one log line reports it. `pairSendsWithReceives` later joins the two into a message. */
@@ -288,7 +288,7 @@ export class ParsedEventCollector {
   }
 
   /** Warns that information in or before the current line is missing or unusable. */
-  warnMissing(kind: 'badField' | 'eventsMissing' | 'onlyMessages' | 'writerUnknown' | 'writerInferred', field?: string): void {
+  warnMissing(kind: ImportWarningKind, field?: string): void {
     this.#warnings.add(kind, this, field === undefined ? {} : { field });
   }
 

@@ -110,7 +110,7 @@ it.each([
   ['logs that agree', [commits('S1', 1) + commits('S2', 1)], /^No committed entry is missing .*1 entry.*can’t show more/],
   ['logs that differ', [commits('S1', 1) + commits('S2', 2)], /show that a node lost/],
   ['a correct history', [history(['write', '1'], ['read', '1'])], /^No reply shows a lost write, but/],
-  ['a stale read', [history(['write', '1'], ['write', '2'], ['read', '1'])], /can’t show whether a write was lost/],
+  ['a stale read', [history(['write', '1'], ['write', '2'], ['read', '1'])], /^A reply is wrong\. .*whether a lost write is the cause/],
 ])('says whether lost data can be seen in %s', async (_, texts, sentence) => {
   expect((await judge(...texts)).said).toContainEqual(expect.stringMatching(sentence));
 });

@@ -12,6 +12,7 @@ import { otherGroupWords } from '../../i18n/en/otherGroups.ts';
 import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/checks/checkVerdict.ts';
 import {
   firstLogViolation,
+  assumesInitialValue,
   mainDoubt,
   linesToInspect,
   mayHaveLostEntries,
@@ -68,7 +69,10 @@ export function formatLogCheckSummary(
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
   const outcome = overallLogOutcome(trace, verdicts);
   const summary = logImporterWords.summary(trace, verdicts);
-  const status = STATUS[outcome === 'holds' && (mayHaveLostEntries(trace) || mainDoubt(verdicts)) ? 'partial' : outcome];
+  const status =
+    STATUS[
+      outcome === 'holds' && (mayHaveLostEntries(trace) || mainDoubt(verdicts) || assumesInitialValue(verdicts)) ? 'partial' : outcome
+    ];
   const verdict = formatPassFailLine(status, summary.pop() ?? '', style);
   const checks = section('Rule checks', [...summary, verdict]);
   const changes = leaderChangeLines(explained);

@@ -66,12 +66,14 @@ const history = {
   label: 'What clients asked and heard',
   intervals: 'Operations as intervals',
   explained: 'No reply is wrong.',
+  unwrittenValue: 'A reply shows a value that no operation had written.',
+  assumesValue: 'Assumes an initial value',
   unjudged: 'The replies aren’t judged.',
   otherKey: 'The wrong reply is about another key.',
   falseDetail: 'No order of the operations explains that reply.',
   key: 'About which key',
   named: (key: string, isFalse: boolean, earlierTests = 0) =>
-    `${key === '' ? 'the register' : escapeAndTruncate(key, MAX_VALUE_LENGTH)}${earlierTests > 0 ? ` in test ${earlierTests + 1}` : ''}${isFalse ? ', not linearizable' : ''}`,
+    `${key === '' ? 'the register' : `key ${escapeAndTruncate(key, MAX_VALUE_LENGTH)}`}${earlierTests > 0 ? ` in test ${earlierTests + 1}` : ''}${isFalse ? ', not linearizable' : ''}`,
   places: 'The axis shows line numbers.',
   outcomes,
   client,
@@ -95,7 +97,7 @@ const history = {
   answers: 'Answered',
   counts: (ok: number, refused: number, unknown: number) =>
     `${formatWithCommas(ok)} ok, ${formatWithCommas(refused)} refused, ${formatWithCommas(unknown)} unknown`,
-  whole: 'Whole history',
+  whole: (key: string) => (key === '' ? 'Whole history' : `Whole history of key ${escapeAndTruncate(key, MAX_VALUE_LENGTH)}`),
   wholeDetail: (operations: number, clients: number, lines: number) =>
     `${countWithNoun(operations, 'operation')} of ${countWithNoun(clients, 'client')} in ${countWithNoun(lines, 'line')}`,
 };

@@ -25,12 +25,13 @@ import {
 } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
+import { FIELDS_BY_PAPER_NAME } from '../../importers/formats/raftLineNames.ts';
 import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { MAX_CLOCK_SKEW_MS } from '../../importers/timestamps.ts';
 import { describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { countWithNoun } from './nouns.ts';
 import { fileName, formatLineRef, loggedDuration, loggedName, namesIn } from './logNames.ts';
-import { describeClientCall, describeLogViolation } from './logViolationWords.ts';
+import { describeClientCall, describeFailedSwap, describeLogViolation, describeOperation } from './logViolationWords.ts';
 import { logFormatNames } from './logFormatNames.ts';
 import { describeTermResets } from './termResetWords.ts';
 import { describeUnsupportedLog } from './unsupportedLogs.ts';
@@ -95,7 +96,8 @@ const shortUncheckedReasons: Readonly<Record<CheckSkippedReason, string>> = {
 };
 
 const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => string>> = {
-  searchLimit: (compared) => `Not decided: ${compared} are more than could be put in order.`,
+  searchLimit: (compared) =>
+    `Not decided: the search for an order of the ${compared} reached its limit. Operations that overlap or never complete make it harder. Spread the test over more keys, with fewer operations on each.`,
   inputUnread: (compared) => `Not decided: a part of the input couldn’t be checked. No violation is certain in the rest (${compared}).`,
   linesOutOfOrder: () =>
     'Not decided: the lines would violate it in this order, but a node’s timestamps step back. If its clock is right, sort them by time.',
@@ -193,6 +195,12 @@ function describeWarning(trace: Files, { kind, count, format, ms, archive, field
       return `${where} breaks off, or isn’t what its format has there${more}.`;
     case 'badField':
       return `${where}: the value of ${quoteForMessage(field ?? '')} isn’t what its format has there, so it wasn’t read${more}.`;
+    case 'misnamedField':
+      return `${where}: ${quoteForMessage(field ?? '')} isn’t a field of @raft lines, so it wasn’t read${more}. Call it "${FIELDS_BY_PAPER_NAME.get(field ?? '')}".`;
+    case 'timeNotNumber':
+      return `${where}: "t" isn’t a number, so it wasn’t read${more}. Print it in milliseconds.`;
+    case 'timeInSeconds':
+      return `${where}: "t" looks like seconds since 1970${more}. It is read as milliseconds, so durations may be 1,000 times too short.`;
     case 'eventsMissing':
       return `${where}: events before this line are missing from the trace${more}.`;
     case 'onlyMessages':
@@ -251,8 +259,13 @@ function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
     case 'unasked':
       if (verdict.suspected !== undefined) return describeSuspicion(verdict.suspected, namesIn(trace));
       if (verdict.unconfirmed !== undefined) return describeUnconfirmed(verdict.unconfirmed, namesIn(trace));
-      return uncheckedReasons[verdict.why];
+      return uncheckedReasons[verdict.why] + (verdict.why === 'unreadOperations' ? describeUnreadOperation(trace) : '');
   }
+}
+
+function describeUnreadOperation(trace: ImportedTrace): string {
+  const first = trace.operations.find(({ what }) => what.of === 'unread');
+  return first === undefined ? '' : ` The first is ${describeClientCall(first)} (${formatLineRef(trace, first.asked)}).`;
 }
 
 const MAX_INITIAL_VALUES = 3;
@@ -301,7 +314,7 @@ function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[])
   if (held.length > 0)
     return `No committed entry is missing in what could be compared (${held.map(basis).join(', ')}), but these lines can’t show more than that.`;
   const history = verdicts.find(({ check }) => check === 'linearizability')?.result;
-  if (history === 'violated') return 'These lines can’t show whether a write was lost or a reply was wrong for another reason.';
+  if (history === 'violated') return 'A reply is wrong. The history doesn’t show whether a lost write is the cause.';
   if (history === 'holds') return 'No reply shows a lost write, but these lines can’t show one that no later operation looked for.';
   return 'These lines can’t show whether any data was lost.';
 }
@@ -331,7 +344,14 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
-    return [...doubts, ...resets, lostEntries(trace, verdicts), ...others, sentence(main.check, main.found)];
+    return [
+      ...doubts,
+      ...resets,
+      lostEntries(trace, verdicts),
+      ...others,
+      ...historyEvidence(trace, verdicts),
+      sentence(main.check, main.found),
+    ];
   }
   const held = verdicts.filter((each) => each.result === 'holds');
   const open = verdicts.filter(
@@ -341,12 +361,15 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   const cause =
     lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(trace, open[0])}`;
   const doubt = mainDoubt(verdicts);
+  const isOnlyHistory = trace.events.length === 0 && trace.operations.length > 0;
   const answers = {
     violated: '',
     undecided: `No verdict. ${cause}`,
     unchecked: 'No rule could be checked: these lines say too little.',
     partial: `No violation in the lines that were read, but not all were. ${cause}`,
-    holds: `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that could be checked.`,
+    holds: isOnlyHistory
+      ? 'The history is linearizable.'
+      : `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that could be checked.`,
   };
   const list = (title: string, items: readonly string[]): string[] => (items.length === 0 ? [] : [`${title}: ${items.join(', ')}.`]);
   return [
@@ -355,13 +378,29 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
       held.map((each) => `${checks[each.check]} (${basis(each)})`),
     ),
     ...list('Not decided', named('undecided')),
-    ...list('Not checked', named('unasked')),
+    ...list('Not checked', isOnlyHistory ? [] : named('unasked')),
     ...doubts.filter((each) => each !== cause),
     ...resets,
     lostEntries(trace, verdicts),
     answers[overallLogOutcome(trace, verdicts)] +
       held.map(({ initial }) => describeAssumptions(initial)).join('') +
       (doubt === undefined ? '' : ` ${doubtHeading(doubt)}.`),
+  ];
+}
+
+const MAX_LISTED_OPERATIONS = 12;
+
+/** Lists the operations that show the first violation of linearizability, and counts the other histories that have one. */
+function historyEvidence(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string[] {
+  const violated = verdicts.find((each) => each.check === 'linearizability' && each.result === 'violated');
+  const [found] = violated?.result === 'violated' ? violated.found : [];
+  if (violated?.result !== 'violated' || found?.kind !== 'notLinearizable') return [];
+  const part = found.history.part.flatMap((id) => trace.operations[id] ?? []);
+  return [
+    ...(violated.count > 1 ? [`${formatWithCommas(violated.count)} keys or tests aren’t linearizable. This is the first.`] : []),
+    `No order explains these operations${part.length > MAX_LISTED_OPERATIONS ? ` (the last ${MAX_LISTED_OPERATIONS} of ${formatWithCommas(part.length)})` : ''}:`,
+    ...part.slice(-MAX_LISTED_OPERATIONS).map((operation) => `  ${describeOperation(operation)}`),
+    ...describeFailedSwap(trace, found.history),
   ];
 }
 
@@ -378,6 +417,7 @@ export const logImporterWords = {
   verdict,
   basis,
   violation: describeLogViolation,
+  failedSwap: describeFailedSwap,
   broken: violationHeading,
   doubt: doubtHeading,
   lostEntries,

@@ -91,16 +91,33 @@ function describeStateViolation({ detail }: TraceStateViolation): string {
 function describeNonLinearizable({ operations }: ImportedTrace, { key, operation, line, held }: NonLinearizableHistory): string {
   const wrong = operations[operation];
   if (wrong === undefined) return '';
-  const where = key === '' ? 'the register' : loggedName(key);
-  const values = held.at(-1)?.values.map((value) => loggedName(value ?? 'nil')) ?? [];
+  const where = key === '' ? 'the register' : `key ${loggedName(key)}`;
+  const values = held.at(-1)?.values.map((value) => formatValue(value)) ?? [];
   // If the register is versioned, the value may be right and only the version wrong, so don't list the possible values.
   const version = wrong.what.of === 'register' ? wrong.what.call.version : undefined;
   const could =
     values.length === 0 || version !== undefined
       ? 'no order of the operations gives that'
       : `${where} could only be ${listed(values, 'disjunction')}`;
-  const client = /^\d+$/.test(wrong.client) ? `process ${wrong.client}` : loggedName(wrong.client);
-  return `Line ${line}: ${client} is told ${loggedName(answer(wrong))}${version === undefined ? '' : ` (version ${version})`} by ${describeClientCall(wrong)}, but ${could}.`;
+  return `Line ${line}: ${clientName(wrong)} is told ${answer(wrong)}${version === undefined ? '' : ` (version ${version})`} by ${describeClientCall(wrong)}, but ${could}.`;
+}
+
+/** Says how a failed compare-and-set was read, if it is the wrong reply. Other checkers take every `:fail` to say nothing. */
+export function describeFailedSwap({ operations, files }: ImportedTrace, { operation }: NonLinearizableHistory): string[] {
+  const wrong = operations[operation];
+  const isFailedSwap = wrong?.answer === false && files[wrong.asked.file]?.format === 'jepsen';
+  return isFailedSwap ? ['A :fail without an :error is read as “not swapped”.'] : [];
+}
+
+const clientName = ({ client }: ImportedOperation): string => (/^\d+$/.test(client) ? `process ${client}` : loggedName(client));
+const formatValue = (value: string | null): string => (value === '' ? '""' : loggedName(value ?? 'nil'));
+
+/** Formats an operation with its lines and its result: `lines 3–4, process 1: a read, told 2`. */
+export function describeOperation(operation: ImportedOperation): string {
+  const { asked, answered, outcome } = operation;
+  const lines = answered === null || answered.line === asked.line ? `line ${asked.line}` : `lines ${asked.line}–${answered.line}`;
+  const result = outcome === 'ok' ? `told ${answer(operation)}` : outcome === 'refused' ? 'refused' : 'result unknown';
+  return `${lines}, ${clientName(operation)}: ${describeClientCall(operation)}, ${result}`;
 }
 
 /** Formats a client operation: `write 3`, `compare-and-set 1 → 2`. */
@@ -109,12 +126,12 @@ export function describeClientCall({ what }: ImportedOperation): string {
   if (what.of === 'dict') return loggedName(JSON.stringify(what.call));
   if (what.call.op === 'read') return 'a read';
   return what.call.op === 'write'
-    ? `write ${loggedName(what.call.value)}`
-    : `compare-and-set ${loggedName(what.call.expected)} → ${loggedName(what.call.next)}`;
+    ? `write ${formatValue(what.call.value)}`
+    : `compare-and-set ${formatValue(what.call.expected)} → ${formatValue(what.call.next)}`;
 }
 
 function answer({ answer, what }: ImportedOperation): string {
   if (what.of === 'register' && what.call.op === 'cas') return answer === true ? '“swapped”' : '“not swapped”';
   if (what.of === 'register' && what.call.op === 'write') return '“written”';
-  return answer === null ? 'nil' : String(answer);
+  return formatValue(answer === null ? null : String(answer));
 }

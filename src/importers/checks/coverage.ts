@@ -34,6 +34,7 @@ const WARNING_EFFECTS: Readonly<Record<ImportWarningKind, 'gap' | 'aside' | null
   lineBreaksLost: 'aside',
   unknownFormat: 'aside',
   mixed: 'aside',
+  misnamedField: 'aside',
   writerUnknown: 'aside',
   writerInferred: 'aside',
   nothingTold: null,
@@ -44,6 +45,8 @@ const WARNING_EFFECTS: Readonly<Record<ImportWarningKind, 'gap' | 'aside' | null
   otherCluster: null,
   noBeginning: null,
   mixedTypes: null,
+  timeNotNumber: null,
+  timeInSeconds: null,
   empty: null,
   outside: null,
   clockBack: null,
@@ -121,6 +124,11 @@ export function mayHoldSeveralRuns({ files, lanes }: ImportedTrace): boolean {
 
 /** Returns whether the logs show an operation that can lose committed entries without a violation in any line. */
 export const mayHaveLostEntries = (trace: ImportedTrace): boolean => trace.termResets.length > 0 || hasForcedRecovery(trace);
+
+/** Returns whether a history passes only if a register began with a value that no operation wrote, other than the usual 0. */
+export function assumesInitialValue(verdicts: readonly LogCheckVerdict[]): boolean {
+  return verdicts.some((verdict) => verdict.result === 'holds' && verdict.initial?.some(({ value }) => value !== '0') === true);
+}
 
 /** The overall result of checking imported logs. It determines the exit code, the summary in the terminal and the badge on the page. */
 export type LogCheckOutcome =

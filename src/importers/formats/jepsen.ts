@@ -26,6 +26,8 @@ export const jepsenFormat: DetectableFormat = {
 const TEXT_OPERATION = /(?<!\S)(\d+|:(?!(?:type|value|f|error)\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*/;
 /** Matches the fragments of a damaged operation in the text outside a map. */
 const OPERATION_FRAGMENT = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|^\d+\s+:(?:i|o|f)/;
+/** Matches a column of several words that isn't an EDN value followed by an error, and the columns after it. */
+const UNQUOTED_WORDS = /^((?!(?:nil|-?[\d.]+) )[^\s"[({#:]+ +\S[^\t]*)(.*)$/;
 const BEGINS_MAP = /^[[(]?(?:#[\w.]+ ?)?\{/;
 const NEXT_MAP = /\{ {0,8}(?:[:"]|$)/g;
 const HAS_TYPE = /:type\s+:(?:invoke|ok|fail|info)\b|"type": ?"(?:invoke|ok|fail|info)"/;
@@ -68,6 +70,8 @@ class JepsenReader implements LogLineParser {
   #mapHasType = false;
   #first: ClientHistoryPosition | null = null;
   #last: ClientHistoryPosition | null = null;
+  /** True if the line that starts a test precedes the first operation. */
+  #hasStartLine = false;
   #isText = false;
   #isAnalysis = false;
   #finishedTests = 0;
@@ -80,7 +84,7 @@ class JepsenReader implements LogLineParser {
   line(text: string): void {
     const plain = TEXT_OPERATION.exec(text);
     if (plain !== null && text.lastIndexOf('{:', plain.index) < 0) return this.#readTextLine(text, plain);
-    if (TEST_START.test(text)) return this.#finishTest();
+    if (TEST_START.test(text)) return this.#startTest();
     if (!this.#isText) return this.#readMaps(text);
     this.#isAnalysis ||= ANALYSIS.test(text);
     // Warnings also quote operations, but not at the start of a line.
@@ -90,6 +94,11 @@ class JepsenReader implements LogLineParser {
 
   end(): void {
     this.#dropOpenMap();
+    this.#finishTest();
+  }
+
+  #startTest(): void {
+    this.#hasStartLine ||= this.#seen.size === 0;
     this.#finishTest();
   }
 
@@ -115,8 +124,10 @@ class JepsenReader implements LogLineParser {
     const rest = from === text.length ? '' : text.slice(reader.position).trim();
     if (process !== ':nemesis' && (typeof read === 'string' || /\d\s+:(?:invoke|ok|fail|info)\s+:/.test(rest)))
       return this.#record.warnMalformed();
-    const value = typeof read === 'string' ? null : read.value;
-    this.#add({ process, type, f, value, key: null, error: parseError(rest) }, this.#record.line, this.#record.stamp, undefined);
+    // A string may be printed without quotes. Its column then ends at the next tab.
+    const [, words, after = rest] = (head.endsWith('\t') && UNQUOTED_WORDS.exec(text.slice(from))) || [];
+    const value = words?.trimEnd() ?? (typeof read === 'string' ? null : read.value);
+    this.#add({ process, type, f, value, key: null, error: parseError(after.trim()) }, this.#record.line, this.#record.stamp, undefined);
   }
 
   /** Parses the maps in a line. Text between maps is skipped, so a history may be a vector, a list or a plain sequence of maps. */
@@ -178,7 +189,8 @@ class JepsenReader implements LogLineParser {
     const { process, type, f } = entry;
     if (index === 0 && this.#lastIndex > 0) this.#finishTest();
     if (typeof index === 'number') this.#lastIndex = index;
-    if (this.#seen.size === 0) record.beginning = typeof index !== 'number' ? 'unknown' : index === 0 ? 'there' : 'missing';
+    if (this.#seen.size === 0)
+      record.beginning = typeof index === 'number' ? (index === 0 ? 'there' : 'missing') : this.#hasStartLine ? 'there' : 'unknown';
     const isNew = !this.#seen.has(process);
     this.#seen.add(process);
     const pending = this.#open.get(process);

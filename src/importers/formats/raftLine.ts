@@ -23,16 +23,17 @@ import type {
   SourcePositions,
 } from '../importedTrace.ts';
 import { RaftLogDiffer } from '../knownState.ts';
+import { FIELDS_BY_PAPER_NAME } from './raftLineNames.ts';
 
-const MARKER = /@raft\s*(?=\{)/;
+const MARKER = /@raft:?\s*(?=\{)/;
 
 /** The playground's own `@raft {…}` line format, for use by any Raft implementation. */
 export const genericRaftLogFormat: DetectableFormat = {
   id: 'raftLine',
-  signature: /@raft\s*\{/,
+  signature: MARKER,
   reader: (record) => new RaftLineReader(record),
   stampOf(line) {
-    const ms = asNumber(parseRaftLine(line)?.['t']);
+    const ms = parseTime(parseRaftLine(line)?.['t']);
     return ms === undefined ? null : { ms, resolution: 1 };
   },
 };
@@ -93,7 +94,8 @@ class RaftLineReader implements LogLineParser {
     if (line === null) return this.#record.warnMalformed();
     const node = asNonEmptyString(line['n']);
     if (node === undefined) return this.#testLine(line);
-    const time = asNumber(line['t']);
+    const time = parseTime(line['t']);
+    this.#warnOfMistakes(line, time);
     if (time !== undefined) this.#record.setTime({ ms: time, resolution: 1 });
     const terms = Array.isArray(line['log']) ? line['log'].map((term) => asWholeNumber(term) ?? null) : undefined;
     const reported = omitUndefined<LoggedNodeState>({
@@ -124,6 +126,13 @@ class RaftLineReader implements LogLineParser {
     const info = this.#record.shared.nodeInfo(node);
     info.files = (info.files ?? 0) + 1;
     if (isStart) this.#firstStarts.set(node, row);
+  }
+
+  #warnOfMistakes(line: UnvalidatedJsonObject, time: number | undefined): void {
+    if (time !== undefined && time > SECONDS_SINCE_1970.from && time < SECONDS_SINCE_1970.to) this.#record.warnMissing('timeInSeconds');
+    if (time === undefined && isGiven(line['t'])) this.#record.warnMissing('timeNotNumber');
+    const misnamed = findMisnamedField(line);
+    if (misnamed !== undefined) this.#record.warnMissing('misnamedField', misnamed);
   }
 
   /** Reads a line that names no node. It must be the start of a test, which gets a cluster of its own, or its result. */
@@ -163,6 +172,15 @@ class RaftLineReader implements LogLineParser {
   }
 }
 
+/** The range of `t` that is more likely a date in seconds, from 2014 to 2039, than the uptime of a machine in milliseconds. */
+const SECONDS_SINCE_1970 = { from: 1.4e9, to: 2.2e9 };
+
+/** Returns `t` in milliseconds. A date in microseconds or nanoseconds is recognised by its size. */
+function parseTime(value: unknown): number | undefined {
+  const t = asNumber(value);
+  return t === undefined || t < 1e14 ? t : t / (t < 1e17 ? 1e3 : 1e6);
+}
+
 const STATE_FIELDS = ['role', 'term', 'vote', 'commit', 'log'] as const;
 /** The values that programs use for "not voted". */
 const NO_VOTE = /^["'<]?(?:-1?|null|nil|none|undefined)?["'>]?[,;]?$/i;
@@ -176,6 +194,13 @@ export function parseVote(value: unknown): NodeId | null | undefined {
 
 function isGiven(value: unknown): boolean {
   return value !== undefined && value !== null;
+}
+
+/** Returns a field that has the paper's name, if the line lacks the field that is meant. `state` may also be a program's own data. */
+function findMisnamedField(line: UnvalidatedJsonObject): string | undefined {
+  for (const [name, meant] of FIELDS_BY_PAPER_NAME)
+    if (name in line && !(meant in line) && (meant !== 'role' || parseRole(line[name]) !== undefined)) return name;
+  return undefined;
 }
 
 /** Parses a line's `at`: either one position for all its fields, or an object with a position for each. Anything else is ignored. */

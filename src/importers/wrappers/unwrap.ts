@@ -21,7 +21,7 @@ const PROGRAM_LINE_START = [
   String.raw`\{"(?:level":"\w+","ts"|@level"|@caller"|id":\d+,"time")`,
   String.raw`\[\d{4}/\d\d/\d\d ${CLOCK} [+-]`,
   String.raw`[IWEF]\d{4,6} ${CLOCK} `,
-  String.raw`@raft \{`,
+  String.raw`@raft:? \{`,
   ...systemDefinitions.map(({ lineStart }) => lineStart.source),
 ].join('|');
 /** The level and package with which etcd's text lines begin if their timestamps were removed. */

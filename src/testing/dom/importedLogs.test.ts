@@ -201,3 +201,12 @@ it('reads an unknown format with an expression, shows its violation, and moves t
   await clickIn(topBar(), 'Leave');
   expect(text.isConnected).toBe(false);
 });
+
+it('doesn’t show a history as correct if that assumes an initial value', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles({ 'history.txt': '0 :invoke :write [1 7]\n0 :ok :write [1 7]\n0 :invoke :read [2 nil]\n0 :ok :read [2 7]\n' });
+  await shownPart('Whole history of key 1');
+  expect(textOf(topBar())).toContain('Assumes an initial value');
+  expect(screen.getByText('A reply shows a value that no operation had written.').parentElement?.textContent).toContain('key 2 began as 7');
+});

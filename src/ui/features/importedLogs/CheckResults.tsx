@@ -2,7 +2,14 @@
 
 import { Check, CircleAlert, Minus } from 'lucide-react';
 import { type LogCheckVerdict, logLinesProvingViolation, type LogViolation } from '../../../importers/checks/checkVerdict.ts';
-import { firstLogViolation, mainDoubt, linesToInspect, mayHaveLostEntries, overallLogOutcome } from '../../../importers/checks/coverage.ts';
+import {
+  assumesInitialValue,
+  firstLogViolation,
+  mainDoubt,
+  linesToInspect,
+  mayHaveLostEntries,
+  overallLogOutcome,
+} from '../../../importers/checks/coverage.ts';
 import type { LineRef } from '../../../importers/references.ts';
 import { isAboutSecondCluster } from '../../../importers/why/leaderReport.ts';
 import { useCurrentImportedLogs, useImportedLogsState } from '../../state/importedLogs/importedLogsStore.ts';
@@ -175,7 +182,12 @@ export function CheckOutcomeBadge({ short }: { short: boolean }) {
   // The status of the followed logs names that violation.
   if (wasViolated && outcome !== 'violated') return null;
   const doubt = mainDoubt(verdicts);
-  const caveat = doubt ? words.doubtBadge(doubt.suspected !== undefined) : mayHaveLostEntries(trace) && words.lossPossible(short);
+  const assumption = assumesInitialValue(verdicts) && words.history.assumesValue;
+  const caveat = doubt
+    ? words.doubtBadge(doubt.suspected !== undefined)
+    : mayHaveLostEntries(trace)
+      ? words.lossPossible(short)
+      : assumption;
   const shown = outcome === 'holds' && caveat !== false ? 'partial' : outcome;
   const Icon = shown === 'violated' ? CircleAlert : shown === 'holds' ? Check : Minus;
   return (

@@ -2,6 +2,7 @@
 // counterexample.
 
 import { type ReactNode, useMemo, useRef } from 'react';
+import { assumesInitialValue } from '../../../importers/checks/coverage.ts';
 import {
   sortedClientNames,
   groupClientHistories,
@@ -121,9 +122,9 @@ export function HistoryOverview({ history }: { history: ImportedClientHistory })
       )
       .join('');
   return (
-    <section className={styles.whole} aria-label={words.whole}>
+    <section className={styles.whole} aria-label={words.whole(history.key)}>
       <header className={styles.historyHead}>
-        <h2>{words.whole}</h2> <p>{words.wholeDetail(operations.length, clients.length, lastLine)}</p>
+        <h2>{words.whole(history.key)}</h2> <p>{words.wholeDetail(operations.length, clients.length, lastLine)}</p>
       </header>
       <div
         ref={area}
@@ -171,13 +172,17 @@ export function ClientHistoryHeadline({ history }: { history: ImportedClientHist
   const { trace, verdicts } = useCurrentImportedLogs().read;
   const { found } = history;
   const verdict = verdicts.find(({ check }) => check === 'linearizability');
+  const explained = assumesInitialValue(verdicts) ? words.history.unwrittenValue : words.history.explained;
   // Only the result `holds` confirms every reply. A violation for another key says nothing about this one.
   const [headline, detail] =
     found !== null
-      ? [words.violation(trace, { kind: 'notLinearizable', history: found }), words.history.falseDetail]
+      ? [
+          words.violation(trace, { kind: 'notLinearizable', history: found }),
+          [words.history.falseDetail, ...words.failedSwap(trace, found)].join(' '),
+        ]
       : verdict?.result === 'violated'
         ? [words.history.otherKey, words.verdict(trace, verdict)]
-        : [verdict?.result === 'holds' ? words.history.explained : words.history.unjudged, words.summary(trace, verdicts).at(-1)];
+        : [verdict?.result === 'holds' ? explained : words.history.unjudged, words.summary(trace, verdicts).at(-1)];
   return (
     <header className={styles.head}>
       <h2>{headline}</h2>
