@@ -45,8 +45,16 @@ export function compactJsonLogLine(line: string): string {
 const TRAILING_FIELDS = ['logFrom', 'log', 'voters', 'at', 't'];
 const MAX_REFORMATTED_LENGTH = 20_000;
 
-/** Reformats an `@raft` line so that a narrow panel shows its role, term and vote. Other lines are returned unchanged. */
-export function compactRaftLine(line: string): string {
+/** Matches a Jepsen operation that begins with its index or time. The groups are those two, and its other fields. */
+const NUMBERED_OPERATION = /^\{((?::(?:index|time) \d+, ){1,2})(:type .*|:process .*)\}$/;
+
+/**
+ * Reorders an `@raft` line or a Jepsen operation, so that a narrow panel shows its role, term and vote, or its value. Other lines are
+ * returned unchanged.
+ */
+export function compactProgramLine(line: string): string {
+  const [, numbers, operation] = NUMBERED_OPERATION.exec(line) ?? [];
+  if (numbers !== undefined) return `{${operation}, ${numbers.slice(0, -2)}}`;
   const { n, ...fields } = (line.length > MAX_REFORMATTED_LENGTH ? null : parseRaftLine(line)) ?? {};
   const node = asNonEmptyString(n);
   if (node === undefined) return line;

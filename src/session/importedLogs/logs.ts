@@ -11,7 +11,7 @@ import type { LineRef } from '../../importers/references.ts';
 import { decodeBytes } from './decodeBytes.ts';
 import type { StatesAfterEvent } from './eventIndexes.ts';
 import type { LogImportData } from './workerProtocol.ts';
-import { compactRaftLine } from './lineSummaries.ts';
+import { compactProgramLine } from './lineSummaries.ts';
 
 /** Wraps the result of an import, for navigating between log lines, events and node states. */
 export class ImportedLogs {
@@ -221,7 +221,7 @@ export function* searchLogLines(
       line = step > 0 ? logs.firstLine(file) : logs.lastLine(file);
     }
     const original = logs.text({ file, line });
-    const text = (mayBeCompact ? [original, compactRaftLine(original)].join('\n') : original).toLowerCase();
+    const text = (mayBeCompact ? [original, compactProgramLine(original)].join('\n') : original).toLowerCase();
     if (needles.some((needle) => text.includes(needle))) return { file, line };
     if (searched % LINES_PER_YIELD === 0) yield null;
   }

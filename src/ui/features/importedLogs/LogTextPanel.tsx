@@ -5,7 +5,7 @@ import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 
 import type { ImportedMessage } from '../../../importers/importedTrace.ts';
 import { sourceLineOf } from '../../../importers/lines.ts';
 import { searchLogLines, type ImportedLogs } from '../../../session/importedLogs/logs.ts';
-import { compactJsonLogLine, compactRaftLine } from '../../../session/importedLogs/lineSummaries.ts';
+import { compactJsonLogLine, compactProgramLine } from '../../../session/importedLogs/lineSummaries.ts';
 import { TextMenu } from '../../components/Controls.tsx';
 import { showImportSettings } from '../../state/importedLogs/importLogFiles.ts';
 import {
@@ -141,7 +141,7 @@ function Line({ logs, file, line, isSelected, top }: { logs: ImportedLogs; file:
       </span>
       <span className={styles.text}>
         {names
-          .inLine(logs.read.trace.files[file]?.isServerLog === true ? compactJsonLogLine(text) : compactRaftLine(text))
+          .inLine(logs.read.trace.files[file]?.isServerLog === true ? compactJsonLogLine(text) : compactProgramLine(text))
           .map((stretch, i) => (stretch.isName ? <strong key={i}>{stretch.text}</strong> : stretch.text))}
       </span>
     </div>
