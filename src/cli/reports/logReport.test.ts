@@ -32,7 +32,9 @@ describe('a history', () => {
 
   it('gets no tick if it needs an initial value other than 0', () => {
     expect(report(history(['read', '0']))).toMatch(/✓ The history is linearizable\. This assumes/);
-    expect(report(history(['read', '7']))).toMatch(/\? The history is linearizable\. This assumes that the register began as 7/);
+    expect(report(history(['read', '7']))).toMatch(
+      /\? The history is linearizable only if a register didn’t start empty\. This assumes that the register began as 7/,
+    );
   });
 
   it('can’t read a later write if it begins with the start of its test', () => {

@@ -15,6 +15,7 @@ import type {
   UncheckedLogVerdict,
 } from '../../importers/checks/checkVerdict.ts';
 import {
+  assumesInitialValue,
   firstLogViolation,
   mainDoubt,
   mayHoldSeveralRuns,
@@ -368,7 +369,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
     unchecked: 'No rule could be checked: these lines say too little.',
     partial: `No violation in the lines that were read, but not all were. ${cause}`,
     holds: isOnlyHistory
-      ? 'The history is linearizable.'
+      ? `The history is linearizable${assumesInitialValue(verdicts) ? ' only if a register didn’t start empty' : ''}.`
       : `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that could be checked.`,
   };
   const list = (title: string, items: readonly string[]): string[] => (items.length === 0 ? [] : [`${title}: ${items.join(', ')}.`]);

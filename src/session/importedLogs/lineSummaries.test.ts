@@ -7,12 +7,10 @@ it('an @raft line keeps all its content, with the short fields first', () => {
   );
 });
 
-it.each(['@raft {"n": "S1", "te', '@raft {"test": "One"}', 'plain text'])('%s is shown unchanged', (line) => {
+it.each(['@raft {"n": "S1", "te', '@raft {"test": "One"}', 'plain text', '{:valid? true}'])('%s is shown unchanged', (line) => {
   expect(compactProgramLine(line)).toBe(line);
 });
 
-it('a Jepsen operation has its index and time last', () => {
-  expect(compactProgramLine('{:index 1, :time 100, :type :ok, :process 0, :f :write, :value 1}')).toBe(
-    '{:type :ok, :process 0, :f :write, :value 1, :index 1, :time 100}',
-  );
+it('a Jepsen operation is shown in its text form, with its other fields last', () => {
+  expect(compactProgramLine('{:index 1, :time 100, :type :ok, :process 0, :f :write, :value 1}')).toBe('0 :ok :write 1 :index 1 :time 100');
 });

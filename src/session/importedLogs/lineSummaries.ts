@@ -1,4 +1,5 @@
 /** Shortens lines of imported logs for display. */
+import { EdnReader, formatEdn, isEdnMap } from '../../importers/formats/edn.ts';
 import { parseRaftLine } from '../../importers/formats/raftLine.ts';
 import { asNonEmptyString, parseJsonObject } from '../../importers/jsonFields.ts';
 import { stripLogLineWrappers } from '../../importers/wrappers/unwrap.ts';
@@ -45,19 +46,28 @@ export function compactJsonLogLine(line: string): string {
 const TRAILING_FIELDS = ['logFrom', 'log', 'voters', 'at', 't'];
 const MAX_REFORMATTED_LENGTH = 20_000;
 
-/** Matches a Jepsen operation that begins with its index or time. The groups are those two, and its other fields. */
-const NUMBERED_OPERATION = /^\{((?::(?:index|time) \d+, ){1,2})(:type .*|:process .*)\}$/;
+const LEADING_OPERATION_KEYS = [':process', ':type', ':f', ':value'];
+
+/** Reformats a map of a Jepsen history like a line of its text form: `0 :ok :write 1`, and then the other fields. Null for other lines. */
+function compactJepsenOperation(line: string): string | null {
+  if (!line.startsWith('{:') || line.length > MAX_REFORMATTED_LENGTH) return null;
+  const reader = new EdnReader();
+  const read = reader.read(line, 0);
+  if (typeof read === 'string' || !isEdnMap(read.value) || line.slice(reader.position).trim() !== '') return null;
+  const { fields } = read.value;
+  if (!LEADING_OPERATION_KEYS.every((key) => fields.has(key))) return null;
+  const others = [...fields].filter(([key]) => !LEADING_OPERATION_KEYS.includes(key)).flat();
+  return [...LEADING_OPERATION_KEYS.map((key) => fields.get(key) ?? null), ...others].map(formatEdn).join(' ');
+}
 
 /**
- * Reorders an `@raft` line or a Jepsen operation, so that a narrow panel shows its role, term and vote, or its value. Other lines are
+ * Reformats an `@raft` line or a Jepsen operation, so that a narrow panel shows its role, term and vote, or its value. Other lines are
  * returned unchanged.
  */
 export function compactProgramLine(line: string): string {
-  const [, numbers, operation] = NUMBERED_OPERATION.exec(line) ?? [];
-  if (numbers !== undefined) return `{${operation}, ${numbers.slice(0, -2)}}`;
   const { n, ...fields } = (line.length > MAX_REFORMATTED_LENGTH ? null : parseRaftLine(line)) ?? {};
   const node = asNonEmptyString(n);
-  if (node === undefined) return line;
+  if (node === undefined) return compactJepsenOperation(line) ?? line;
   const parts = Object.entries(fields)
     .toSorted(([a], [b]) => TRAILING_FIELDS.indexOf(a) - TRAILING_FIELDS.indexOf(b))
     .map(([key, value]) => `${key}=${JSON.stringify(value).replaceAll(/"([a-z][\w.-]*)"/gi, '$1')}`);
