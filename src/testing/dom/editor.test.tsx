@@ -10,6 +10,7 @@ import { editorStore } from '../../ui/state/editor/editorStore.ts';
 import { codeRunningOnNode } from '../../ui/state/editor/runningCode.ts';
 import { codeFileOpener, leaveEditor, linkToSource, openEditor, resetSource } from '../../ui/state/editor/openEditor.ts';
 import { openExercise } from '../../ui/state/editor/openExercise.ts';
+import { getTestRunner } from '../../ui/state/editor/testResults.ts';
 import * as files from '../../ui/state/files.ts';
 import { screenStore, showOverlayPage } from '../../ui/state/mode.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
@@ -140,6 +141,18 @@ it('doesn’t open a file that is still being read when the user goes to Explore
   finishReading(`${WHOLE_RAFT}// from the file\n`);
   await settle();
   expect([screenStore.getState(), editorStore.getState().text]).toEqual(['explore', WHOLE_RAFT]);
+});
+
+it('doesn’t play an exercise’s demonstration run behind Explore', async () => {
+  const { page } = await openEditorAt('#write=terms');
+  page.pause();
+  const shown = getTestRunner(page).showDemoRun(true);
+  showOverlayPage('explore');
+  await settleAfter(shown);
+  expect([screenStore.getState(), page.store.getState().playing]).toEqual(['explore', false]);
+  showOverlayPage(null);
+  await settleAfter(getTestRunner(page).showDemoRun(false));
+  expect(page.store.getState().playing).toBe(true);
 });
 
 it('leads from the file menu to the exercises and back', async () => {

@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { click, user } from './support/input.ts';
-import { settleAfter } from './support/page.tsx';
+import { settle, settleAfter } from './support/page.tsx';
 import { menuItems, rowsIn, textOf } from './support/queries.ts';
 import { openRun, THREE_NODES } from './support/runs.ts';
 
@@ -84,4 +84,13 @@ it('says that a message has arrived without a time', async () => {
   expect(textOf(inspector)).toContain('Message S2 → S1, arrived');
   expect(textOf(inspector)).toContain('not as they were then.');
   expect(textOf(inspector)).not.toContain('0.000');
+});
+
+it('titles the printed sheet without a time', async () => {
+  const { cluster } = await openManualRun();
+  dispatchEvent(new Event('beforeprint'));
+  await settle();
+  const title = textOf(within(screen.getByRole('article')).getAllByRole('heading', { level: 2 })[0] ?? document.body);
+  expect(title).toContain(`event ${(await cluster.now()).event}`);
+  expect(title).not.toContain('0.000');
 });
