@@ -3,6 +3,7 @@
  * in another row.
  */
 import { findLinkAuthors, findNamedClassmates, findUnexpectedNames, type NamedSubmission, studentKeyOf } from './authorship.ts';
+import { INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { normalizeStudentName } from './taskStart.ts';
 
 /**
@@ -11,7 +12,8 @@ import { normalizeStudentName } from './taskStart.ts';
  */
 export interface HomeworkResultRow extends NamedSubmission, SubmissionMarks {
   readonly row: number;
-  readonly verdict: { readonly kind: string };
+  /** `passed` is the number of tests that code passes, and `goals` are those of a run. */
+  readonly verdict: { readonly kind: string; readonly passed?: number; readonly goals?: readonly { readonly holds: boolean }[] };
 }
 
 /**
@@ -45,7 +47,8 @@ export interface DuplicateSubmissionRef {
 /**
  * Sets `duplicateOf` on the rows of a class's homework results, so that each submitted link and each student is counted once.
  * Among rows with the same link, the one whose student is named in the link counts. If that doesn't decide, each gets `sharedWith`.
- * Among a student's rows, a passing one is preferred, then a graded one. Ties go to the first row.
+ * Among a student's rows, the best verdict counts, then an answer that is clearly their own, then the one that gets furthest. Ties go to
+ * the first row.
  */
 export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: readonly Row[]): Row[] {
   const authors = findLinkAuthors(rows);
@@ -60,7 +63,7 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
   const byStudent = bestOfEach(
     rows.filter((row) => ownRow(row) === row),
     (row) => (row.name === null ? null : studentKeyOf(row)),
-    (row) => 2 * rowPriority(row) + (otherAuthor(row) === undefined && !classmates.has(row) ? 1 : 0),
+    (row) => [verdictRank(row), otherAuthor(row) === undefined && !classmates.has(row) ? 1 : 0, progressOf(row)],
   );
   const inTotals = new Set([...byStudent.keys()].map(studentKeyOf));
   return rows.map((row) => {
@@ -108,19 +111,33 @@ export function isSameStudent(a: HomeworkResultRow, b: HomeworkResultRow): boole
   return a.name !== null && b.name !== null && normalizeStudentName(a.name) === normalizeStudentName(b.name);
 }
 
-function rowPriority({ verdict, link }: HomeworkResultRow): number {
-  if (verdict.kind === 'passed') return 3;
-  if (verdict.kind === 'notYet') return 2;
-  return link === null ? 0 : 1;
+/** The kinds of verdict on a valid answer, from worst to best. Code without a grade may pass, so a failure doesn't replace it. */
+const RANKED_VERDICTS = [['overLimit', 'evades', 'outOfMemory'], ['notYet'], ['notRun', ...INCONCLUSIVE_GRADES], ['passed']];
+
+function verdictRank({ verdict, link }: HomeworkResultRow): number {
+  return link === null ? -2 : RANKED_VERDICTS.findIndex((kinds) => kinds.includes(verdict.kind));
 }
 
-/** Maps each row to the first row with the highest score among those with the same key. A row without a key maps to itself. */
-function bestOfEach<Row>(rows: readonly Row[], keyOf: (row: Row) => string | null, score: (row: Row) => number): Map<Row, Row> {
+/** Counts the tests that an unfinished answer passes, or the goals that hold at its end. */
+function progressOf({ verdict: { kind, passed, goals = [] } }: HomeworkResultRow): number {
+  return kind === 'passed' ? 0 : (passed ?? goals.filter(({ holds }) => holds).length);
+}
+
+/**
+ * Maps each row to the first row with the highest scores among those with the same key. A later score only breaks a tie in the
+ * earlier ones. A row without a key maps to itself.
+ */
+function bestOfEach<Row>(rows: readonly Row[], keyOf: (row: Row) => string | null, scores: (row: Row) => readonly number[]): Map<Row, Row> {
+  const isBetter = (row: Row, than: Row): boolean => {
+    const others = scores(than);
+    const differences = scores(row).map((score, i) => score - (others[i] ?? 0));
+    return (differences.find((difference) => difference !== 0) ?? 0) > 0;
+  };
   const best = new Map<string | Row, Row>();
   for (const row of rows) {
     const key = keyOf(row) ?? row;
     const known = best.get(key);
-    if (known === undefined || score(row) > score(known)) best.set(key, row);
+    if (known === undefined || isBetter(row, known)) best.set(key, row);
   }
   return new Map(rows.map((row) => [row, best.get(keyOf(row) ?? row) ?? row]));
 }
