@@ -311,9 +311,7 @@ export const voterCases: Record<SpecTestIdOfPart<'vote'>, readonly SpecTestCase[
     defineSpecTestCase({ ...s2Behind, terms: { S1: 8, S2: 10 } }, (c) => {
       c.connectOnly('S1', TESTED_NODE);
       c.startElection('S1');
-      c.deliverInFlight();
-      // etcd ignores such a request.
-      if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
+      if (!c.deliverStaleRequest('S1', TESTED_NODE)) return;
       c.deliverInFlight();
       c.expectTerm('S1', 10);
     }),

@@ -284,6 +284,8 @@ function isCausedByPreparedEntries({ setup }: SpecTestCase, { is, finding: { mis
 
 /** Downgrades a result if the prepared disk, and not the code, may be at fault. */
 function allowForPreparedDisk(scene: SpecTestCase, played: CaseResult, context: SpecTestContext): CaseResult {
+  // A missing message is harmless whatever its cause, so that remark must not cost the pass.
+  if (played.is === 'remark' && played.finding.mismatch.kind === 'unsent') return played;
   if (isCausedByPreparedEntries(scene, played, context)) {
     const { broke: _broke, ...finding } = played.finding;
     return {

@@ -162,9 +162,8 @@ export const replicationCases: Record<SpecTestIdOfPart<'copy'>, readonly SpecTes
     }),
     defineSpecTestCase({ terms: { S2: 2 } }, (c) => {
       meetOldLeader(c, () => c.heartbeat('S1'));
-      c.deliverInFlight();
       // Ignoring the old leader refuses it too. The cases above check that S2 doesn't follow it.
-      if (c.inFlight(TESTED_NODE, 'S1').length === 0) return;
+      if (!c.deliverStaleRequest('S1', TESTED_NODE)) return;
       c.deliverInFlight();
       c.expectRole('S1', 'follower');
     }),

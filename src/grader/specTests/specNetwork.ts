@@ -1,7 +1,7 @@
 /** Gives a spec test control of the network: which nodes are connected, and which messages are delivered, dropped or held back. */
 import type { NodeId } from '../../raft/types.ts';
 import type { Envelope } from '../../trace/event.ts';
-import type { MessageId } from '../../trace/ids.ts';
+import type { EventId, MessageId } from '../../trace/ids.ts';
 import { GraderTestRun } from '../testRun.ts';
 import { SPEC_TEST_LATENCY_MS } from './specSetup.ts';
 
@@ -75,6 +75,22 @@ export class SpecTestNetwork extends GraderTestRun {
       if (this.#intercept !== null) this.inFlight().forEach(this.#intercept);
       this.wait(SPEC_TEST_LATENCY_MS);
     }
+  }
+
+  /**
+   * Delivers a request from an earlier term, and returns whether its receiver has replied. Figure 2 asks for a refusal, but ignoring
+   * the request is like losing that refusal, so it gets only a remark.
+   */
+  deliverStaleRequest(from: NodeId, to: NodeId): boolean {
+    let arrival: EventId | undefined;
+    this.simulation.onEvent(({ id, kind, node }) => {
+      if (kind === 'deliver' && node === to) arrival ??= id;
+    });
+    this.deliverInFlight();
+    if (this.inFlight(to, from).length > 0) return true;
+    if (arrival !== undefined)
+      this.remark ??= this.createFinding({ kind: 'unsent', node: to, to: [from], isReply: true }, 'differs', { event: arrival, node: to });
+    return false;
   }
 
   /** Delivers messages until none is in flight, `isDone` returns true, or `maxRounds` rounds have passed. */

@@ -8,9 +8,11 @@ const forgetsMatch = (peer: string): string => `The test still passes: a commit 
 const remarkWords: Readonly<Partial<Record<GraderTestId, string>>> = {
   standsOnTimeout: 'Terms only have to grow. Tests that need two candidates in one term may be skipped.',
   mayAskAgain: 'At worst, a lost reply costs one more election.',
+  oldTermGetsNone: 'Figure 2 says to reply false. Silence is like a lost reply: the candidate learns the newer term later.',
   voteRestartsTimer: 'A voter may start an election before the winner’s first heartbeat arrives, which costs one more election.',
   refusalKeepsTimer: 'Elections can take longer, since a node that can’t win holds the others back. etcd does this too.',
   announcesItself: 'This is like a lost heartbeat: at worst it costs one more election.',
+  oldLeaderIsRefused: 'Figure 2 says to reply false. Silence is like a lost reply: the old leader learns the newer term later.',
   lateAnswerTakesNothingBack: forgetsMatch('S1'),
   lateVoteChangesNothing: forgetsMatch('S1'),
   commitNeverFalls: 'The leader’s next message raises it again.',

@@ -152,8 +152,16 @@ describe('a Raft that never sends a refusal', () => {
     expect(resultOf(id, applySourceReplacements(silent, mishandles), 'on all nodes')).toBe('skipped sendsNoRefusal');
   });
 
-  test('may refuse an old leader by ignoring it', () => {
-    expect(resultOf('oldLeaderIsRefused', silent, 'on all nodes')).toBe('passed');
+  test.each(['oldTermGetsNone', 'oldLeaderIsRefused'] as const)('passes %s with a remark', (id) => {
+    for (const mode of ['on all nodes', 'among built-in nodes'] as const) {
+      expect(resultOf(id, silent, mode)).toBe('passed unsent');
+      expect(resultOf(id, SNAPSHOT_RAFT_SOURCE, mode)).toBe('passed');
+    }
+  });
+
+  test('fails if it is silent about a log that doesn’t match, since the leader then never backs up', () => {
+    const text = editBuiltInRaft(['prevLogTerm) return reply({ success: false })', 'prevLogTerm) return']);
+    expect(resultOf('backsUp', text, 'on all nodes')).toBe('failed log');
   });
 });
 

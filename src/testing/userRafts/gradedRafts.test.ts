@@ -72,6 +72,22 @@ describe('the grader passes a correct Raft', () => {
     const remarks = judged(raftsByCodingStyle.assistant, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
     expect(remarks).toMatchObject([{ test: 'refusalKeepsTimer', status: 'passed' }]);
   });
+
+  test.each([
+    ['the fields of Figure 2', '  votedFor: null,\n'],
+    ['a field of its own', '  votedFor: null,\n  elections: 0,\n'],
+  ])('ignoring a candidate from an earlier term passes with a remark, if the code saves %s', (_, fields) => {
+    const text = applySourceReplacements(
+      WHOLE_RAFT,
+      ["  node.send(from, { type: 'RequestVoteReply'", "  if (voteGranted) node.send(from, { type: 'RequestVoteReply'"],
+      ['  votedFor: null,\n', fields],
+      ['  node.currentTerm += 1;\n', `  node.currentTerm += 1;\n${fields.includes('elections') ? '  node.elections += 1;\n' : ''}`],
+    );
+    const remarks = judged(text, { stages: ['vote'] }).verdicts.filter(({ finding }) => finding !== null);
+    expect(remarks).toMatchObject([{ test: 'oldTermGetsNone', status: 'passed' }]);
+    expect(said(remarks[0])).toMatch(/S2 should send a reply. S2 sent nothing to S1.$/);
+    expect(remarks.map((each) => plainText(graderWords.finding(each)?.why ?? []))).toEqual([expect.stringContaining('Figure 2')]);
+  });
 });
 
 test('a refusal that repeats the candidate’s term fails among built-in nodes too, at its line', () => {
