@@ -6,12 +6,12 @@ import type { Resumable } from '../../base/resumable.ts';
 import { detectShareLinkKind } from '../links/link.ts';
 import { LinkError, type ShareLinkErrorReason } from '../links/linkContents.ts';
 import { startingRunWithSeed, isValidStudentSeed, normalizeStudentName } from './taskStart.ts';
-import { findBorrowedLinks } from './authorship.ts';
 import { type SubmissionMarks, submissionOutcome, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
 import { type FoundSubmissions, type Submission, findSubmissions } from './submissions.ts';
+import { findMatchingAnswers } from './matchingAnswers.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's submission with its verdict, as a row of the results table. */
@@ -25,7 +25,7 @@ export interface GradedSubmissionRow extends SubmissionMarks {
   readonly link: string | null;
   /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
-  /** Set if an earlier student (`as`) performed the same actions. `times` is true if the times were identical too. */
+  /** Set if another student (`as`) performed the same actions. `times` is true if the times were identical too. */
   readonly same: { readonly as: string; readonly times: boolean } | null;
   /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
@@ -70,14 +70,14 @@ export function* gradeClassSubmissions(
       taskIdentityKey,
     );
   const rows: GradedSubmissionRow[] = [];
-  const before = new Map<string, GradedSubmissionRow>();
-  const borrowed = findBorrowedLinks(read);
   for (const each of read) {
     yield { done: rows.length, of: read.length };
     if (each.answer === null) rows.push({ ...each, ...NOT_SIMILAR });
-    else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers, before, borrowed.has(each)));
+    else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers));
   }
-  const explained = rows.map((row) => (linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row));
+  const explained = (task === null ? rows : markSimilarAnswers(rows, task)).map((row) =>
+    linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row,
+  );
   return { task, rows: markDuplicateSubmissions(explained) };
 }
 
@@ -128,14 +128,10 @@ function gradeRow(
   answer: HomeworkAnswer,
   task: HomeworkTask,
   all: readonly HomeworkAnswer[],
-  before: Map<string, GradedSubmissionRow>,
-  isBorrowed: boolean,
 ): GradedSubmissionRow {
   const found = gradeRunAnswer(answer, task);
   const verdict = found.kind === 'otherSeed' ? { ...found, of: findSeedOwner(answer, task, all) } : found;
-  const graded = { ...row, verdict, ...NOT_SIMILAR };
-  // Invalid answers take no part in the comparison for copying.
-  return 'actions' in verdict ? { ...graded, ...findSimilarAnswer(graded, answer, task, before, isBorrowed) } : graded;
+  return { ...row, verdict, ...NOT_SIMILAR };
 }
 
 function firstReadableTask(links: FoundSubmissions['tasks']): { readonly row: number; readonly task: HomeworkTask } | null {
@@ -159,31 +155,40 @@ function findSeedOwner({ name, run }: HomeworkAnswer, task: HomeworkTask, others
   );
 }
 
-/** Finds the first earlier answer with the same actions, and records this answer's actions in `before`. */
-function findSimilarAnswer(
-  graded: GradedSubmissionRow,
-  { run }: HomeworkAnswer,
-  task: HomeworkTask,
-  before: Map<string, GradedSubmissionRow>,
-  isBorrowed: boolean,
-): Similarity {
-  const begins = startingRunWithSeed(task, run.run.setup.seed);
-  const studentCommands = run.run.branches[0]?.commands.slice(begins?.commands.length) ?? [];
-  if (begins === null || studentCommands.length === 0) return NOT_SIMILAR;
-  const withTimes = JSON.stringify(studentCommands.map(({ time, command }) => [time, command]));
-  const alone = JSON.stringify(studentCommands.map(({ command }) => command));
-  const atTimes = before.get(withTimes);
-  const first = atTimes ?? before.get(alone);
-  // The order of the rows must not make a link's author look like the copier.
-  for (const key of [withTimes, alone]) if (!isBorrowed && !before.has(key)) before.set(key, graded);
-  if (!isBorrowed && first?.link === graded.link) return NOT_SIMILAR;
-  // A student who submits twice has not copied.
-  if (first === undefined || first.name === null || normalizeStudentName(first.name) === normalizeStudentName(graded.name ?? ''))
-    return NOT_SIMILAR;
-  const times = atTimes !== undefined;
-  // A task opens paused, so everybody who acts before pressing Play acts at the same time. Links round times to a microsecond.
-  const hasChosenTime = studentCommands.some(({ time }) => time - begins.time > 0.001);
-  return { same: { as: first.name, times }, mayBeCopied: (times && hasChosenTime) || studentCommands.length >= MIN_ACTIONS_FOR_COPY };
+/** A student's own actions, as keys for comparing answers. */
+interface StudentActions {
+  readonly withTimes: string;
+  readonly withoutTimes: string;
+  readonly count: number;
+  readonly hasChosenTime: boolean;
+}
+
+/** Returns null for an answer without actions and for an invalid one, which take no part in the comparison for copying. */
+function studentActionsOf({ answer, verdict }: GradedSubmissionRow, task: HomeworkTask): StudentActions | null {
+  if (answer === null || !('actions' in verdict)) return null;
+  const { setup, branches } = answer.run.run;
+  const begins = startingRunWithSeed(task, setup.seed);
+  const commands = branches[0]?.commands.slice(begins?.commands.length) ?? [];
+  if (begins === null || commands.length === 0) return null;
+  return {
+    withTimes: JSON.stringify(commands.map(({ time, command }) => [time, command])),
+    withoutTimes: JSON.stringify(commands.map(({ command }) => command)),
+    count: commands.length,
+    // A task opens paused, so everybody who acts before pressing Play acts at the same time. Links round times to a microsecond.
+    hasChosenTime: commands.some(({ time }) => time - begins.time > 0.001),
+  };
+}
+
+/** Sets `same` and `mayBeCopied` on each row that has the same actions as another student's. */
+function markSimilarAnswers(rows: readonly GradedSubmissionRow[], task: HomeworkTask): GradedSubmissionRow[] {
+  const actions = new Map(rows.map((row) => [row, studentActionsOf(row, task)]));
+  const atSameTimes = findMatchingAnswers(rows, (row) => actions.get(row)?.withTimes ?? null);
+  const atAnyTimes = findMatchingAnswers(rows, (row) => actions.get(row)?.withoutTimes ?? null);
+  return rows.map((row) => {
+    const [own, as, times] = [actions.get(row), (atSameTimes.get(row) ?? atAnyTimes.get(row))?.name, atSameTimes.has(row)];
+    if (!own || typeof as !== 'string') return row;
+    return { ...row, same: { as, times }, mayBeCopied: (times && own.hasChosenTime) || own.count >= MIN_ACTIONS_FOR_COPY };
+  });
 }
 
 /** Counts the rows of a table of grades in which a student has handed something in. */

@@ -8,8 +8,8 @@ import { findSubmissions, type Submission } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
-import { findBorrowedLinks } from './authorship.ts';
-import { type SubmissionMarks, submissionOutcome, isCountedSubmission, isSameStudent } from './duplicates.ts';
+import { type SubmissionMarks, submissionOutcome, isCountedSubmission } from './duplicates.ts';
+import { findMatchingAnswers } from './matchingAnswers.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
 /** One student's code submission with its grade, as a row of the results table. */
@@ -29,7 +29,7 @@ export interface CodeAnswerRow extends SubmissionMarks {
   /** The name in the link, if it differs from the name in the table. */
   readonly linkNames: string | null;
   /**
-   * Set if, ignoring comments and white space, the code equals that of the earlier student `as`, or (if `as` is null) the
+   * Set if, ignoring comments and white space, the code equals that of the student `as`, or (if `as` is null) the
    * course's solution.
    */
   readonly same: { readonly as: string | null } | null;
@@ -70,21 +70,17 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
       taskKey,
     );
   if (task === null) return null;
-  const first = new Map<string, CodeAnswerRow | null>([[stripCommentsAndSpace(coursePartSolutionSource(task.stage)), null]]);
-  const borrowed = findBorrowedLinks(rows);
+  const isOfTask = (answer: CodeAnswer): boolean => taskKey(answer.task) === taskKey(task);
+  const solution = stripCommentsAndSpace(coursePartSolutionSource(task.stage));
+  const bareCode = new Map(rows.map((row) => [row, row.answer && isOfTask(row.answer) ? stripCommentsAndSpace(row.answer.code) : null]));
+  const matches = findMatchingAnswers(rows, (row) => bareCode.get(row) ?? null);
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
     const { answer } = row;
-    if (answer === null) return row;
-    if (taskKey(answer.task) !== taskKey(task))
+    if (answer !== null && !isOfTask(answer))
       return { ...row, verdict: { kind: 'otherTask', title: answer.task.title }, ...(linked && { taskRow: linked.row }) };
-    const bare = stripCommentsAndSpace(answer.code);
-    const earlier = first.get(bare);
-    if (earlier === null) return { ...row, same: { as: null } };
-    // The order of the rows must not make a link's author look like the copier.
-    if (earlier === undefined && !borrowed.has(row)) first.set(bare, row);
-    if (earlier === undefined || (earlier.link === row.link && !borrowed.has(row))) return row;
-    // A student who submits twice has not copied.
-    return isSameStudent(earlier, row) ? row : { ...row, same: { as: earlier.name } };
+    if (bareCode.get(row) === solution) return { ...row, same: { as: null } };
+    const match = matches.get(row);
+    return match === undefined ? row : { ...row, same: { as: match.name } };
   };
   return { task, rows: rows.map(compared) };
 }

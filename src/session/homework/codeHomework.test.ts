@@ -41,13 +41,13 @@ describe('a class’s code answers', () => {
     const batch = parseClassCodeAnswers(`\uFEFF${table.join('\r\n')}`, null);
     expect(batch?.task).toEqual(task);
     expect(batch?.rows.map(({ verdict, same, linkNames }) => [verdict.kind, same, linkNames])).toEqual([
-      ['notRun', null, null],
+      ['notRun', { as: 'Ben' }, null],
       ['notRun', { as: 'Ann' }, 'Ann'],
       ['notRun', { as: null }, null],
       ['otherTask', null, null],
       ['unreadable', null, null],
       ['missing', null, null],
-      ['notRun', null, null],
+      ['notRun', { as: 'Ben' }, null],
     ]);
   });
 

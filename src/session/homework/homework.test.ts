@@ -212,7 +212,7 @@ describe('a class’s answers', () => {
     const { task: asked, rows } = runToCompletion(gradeClassSubmissions(text, null));
     expect(asked).toEqual(fixed);
     expect(rows.map(({ name, verdict, linkNames, same }) => [name, verdict.kind, linkNames, same])).toEqual([
-      ['Amina', 'passed', null, null],
+      ['Amina', 'passed', null, { as: 'Grace', times: true }],
       ['Ben', 'passed', null, { as: 'Amina', times: false }],
       ['Grace', 'passed', null, { as: 'Amina', times: true }],
       ['Hugo', 'passed', 'Ben', { as: 'Ben', times: true }],
@@ -233,8 +233,8 @@ describe('a class’s answers', () => {
       }
       return runToCompletion(gradeClassSubmissions(links.join('\n'), task)).rows.map(({ mayBeCopied }) => mayBeCopied);
     };
-    expect(await suspects([0, 0, 40, 40])).toEqual([false, false, false, true]);
-    expect(await suspects([0, 0, 40], 3)).toEqual([false, true, true]);
+    expect(await suspects([0, 0, 40, 40])).toEqual([false, false, true, true]);
+    expect(await suspects([0, 0, 40], 3)).toEqual([true, true, true]);
   });
 
   it('name the student whose seed another answer used', async () => {
