@@ -17,11 +17,21 @@ import {
   type GraderThreadMessage,
   type GraderReport,
   formatNodeInputLabel,
+  type CodeErrorReport,
   createInspectorForSubmission,
 } from './gradingProtocol.ts';
 import { InvalidSubmissionReplyError, SubmissionReplyReader } from './readReplies.ts';
 
 const NO_OUTCOME: NodeStepEffects = { sendNow: [], persist: [], sendAfterPersist: [], replies: [], notes: [], deadline: null };
+
+function runtimeErrorsOf({ verdicts }: CodeGradeResult): Record<string, CodeErrorReport> {
+  return Object.fromEntries(
+    verdicts.flatMap(({ test, finding }) => {
+      const failure = finding?.mismatch.kind === 'hunted' ? finding.mismatch.found : finding?.mismatch;
+      return failure?.kind === 'stopped' && failure.slip ? [[test, { line: failure.slip.line, slip: failure.slip }]] : [];
+    }),
+  );
+}
 
 /** One pass through the tests. It advances as far as the batches received so far allow. */
 class GradingPass {
@@ -51,7 +61,7 @@ class GradingPass {
       reader.readYieldMarker();
       if (next.done !== true) continue;
       const verdicts = next.value.verdicts.map((verdict) => (verdict.status === 'skipped' ? verdict : { ...verdict, finding: null }));
-      return { is: 'graded', verdicts, traits: this.#traits };
+      return { is: 'graded', verdicts, traits: this.#traits, errors: runtimeErrorsOf(next.value) };
     }
     return null;
   }

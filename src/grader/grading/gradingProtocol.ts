@@ -12,7 +12,9 @@
 import type { NodeInput } from '../../raft/contract.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
 import type { NodeId } from '../../raft/types.ts';
+import type { Diagnostic } from '../../trace/userCodeReport.ts';
 import type { UserCodeInspector } from '../gradeCode.ts';
+import type { GraderTestId } from '../testList.ts';
 import type { GradeRequest, TestVerdict } from '../testVerdict.ts';
 
 /** The features of a student's code that the grader needs to know, but can't inspect because it never loads the code. */
@@ -22,7 +24,13 @@ export interface SubmittedCodeCapabilities {
   /** True if the code persists fields of its own, beyond those of Figure 2. */
   readonly keepsMore: boolean;
   /** Set if the code can't be loaded, for example because of a syntax error. */
-  readonly loadError?: { readonly line: number | null };
+  readonly loadError?: CodeErrorReport;
+}
+
+/** An error in a student's code, as its thread reports it. `slip` is absent if the error has no diagnostic. */
+export interface CodeErrorReport {
+  readonly line: number | null;
+  readonly slip?: Diagnostic | undefined;
 }
 
 /**
@@ -41,7 +49,13 @@ export type GraderThreadMessage = GradeRequest | string;
 /** The grader thread's final result: the verdicts, or the news that the submission ran out of memory. */
 export type GraderReport =
   /** Findings are dropped, except on skipped tests, where having one distinguishes them from tests left out for lack of snapshots. */
-  | { readonly is: 'graded'; readonly verdicts: readonly TestVerdict[]; readonly traits: SubmittedCodeCapabilities }
+  | {
+      readonly is: 'graded';
+      readonly verdicts: readonly TestVerdict[];
+      readonly traits: SubmittedCodeCapabilities;
+      /** The error that stopped a node, for each test that ended in one. */
+      readonly errors: Readonly<Partial<Record<GraderTestId, CodeErrorReport>>>;
+    }
   | { readonly is: 'outOfMemory' };
 
 /**

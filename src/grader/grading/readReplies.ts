@@ -68,7 +68,7 @@ const isTraits = shape({
   snapshots: isBoolean,
   savesByHand: isBoolean,
   keepsMore: isBoolean,
-  loadError: optional(shape({ line: orNull(isWholeNumber) })),
+  loadError: optional(shape({ line: orNull(isWholeNumber), slip: optional(shape({ kind: isString })) })),
 });
 
 /** The scalar fields of a `RaftNode` that user code may set. */

@@ -88,7 +88,7 @@ function createRecordingProgram(code: ClusterUserCode, rules: Rules, writer: Sub
 function traitsOf(text: string): SubmittedCodeCapabilities {
   const { runs, slips, snapshots, savesByHand } = checkUserCode(text);
   const keepsMore = javaScriptInspector.keepsMore?.(text) ?? false;
-  return { snapshots, savesByHand, keepsMore, ...(!runs && { loadError: { line: slips[0]?.line ?? null } }) };
+  return { snapshots, savesByHand, keepsMore, ...(!runs && { loadError: { line: slips[0]?.line ?? null, slip: slips[0] } }) };
 }
 
 /**

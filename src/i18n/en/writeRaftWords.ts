@@ -5,6 +5,7 @@
 import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import { type CourseStep, homeworkStepsOfCoursePart, positionOfStep } from '../../grader/course/courseSteps.ts';
+import type { CodeErrorReport } from '../../grader/grading/gradingProtocol.ts';
 import type { WrongRuleFuzzProgress, RuleExampleRun } from '../../grader/rules/gradeRule.ts';
 import type { RuleTestCaseResult } from '../../grader/rules/ruleCases.ts';
 import type { RealBugReference } from '../../grader/rules/ruleExercises.ts';
@@ -92,6 +93,17 @@ const rowVerdicts: Readonly<Record<CodeAnswerRow['verdict']['kind'] | Authorship
   missing: 'missing',
 };
 
+/** Lists what is known about an error in a student's code: its line, and its message. */
+function describeCodeError({ line, slip }: CodeErrorReport): string[] {
+  const place = typeof line === 'number' ? [`an error in line ${line}`] : [];
+  try {
+    return slip ? [...place, truncateText(formatCodeDiagnostic(slip), 120).replace(/\.$/, '')] : place;
+  } catch {
+    // The diagnostic comes from the thread that ran the student's code, so a malformed one must not break the whole table.
+    return place;
+  }
+}
+
 function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
   switch (verdict.kind) {
     case 'passed':
@@ -99,8 +111,10 @@ function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
       return null;
     case 'notYet': {
       const { loadError } = verdict;
-      if (loadError !== undefined) return `the code can’t run${loadError.line === null ? '' : `: an error in line ${loadError.line}`}`;
-      const first = verdict.first && `first to fail: ${graderWords.titleOf(verdict.first).replace(/\.$/, '')}`;
+      if (loadError !== undefined) return ['the code can’t run', ...describeCodeError(loadError)].join(': ');
+      if (verdict.first === null) return null;
+      const error = verdict.runtimeError === undefined ? '' : describeCodeError(verdict.runtimeError).join(': ');
+      const first = `${error && `${error}; `}first to fail: ${graderWords.titleOf(verdict.first).replace(/\.$/, '')}`;
       return verdict.needsSeed === true ? `${first} (with this seed, not with the editor’s)` : first;
     }
     case 'outOfMemory':

@@ -1,12 +1,13 @@
 /** Defines the grade of an answer to a coding task. codeGrading.ts computes it. */
+import type { CodeErrorReport } from '../../grader/grading/gradingProtocol.ts';
 import type { CodeTestResult } from './codeHomework.ts';
 
 export type CodeGrade =
   /**
    * `needsSeed` means that the code passes with the editor's seed but fails with the teacher's. `loadError` means that it can't run
-   * at all.
+   * at all, and `runtimeError` that a node stopped in the test `first`.
    */
-  | (CodeTestResult & { readonly needsSeed?: true; readonly loadError?: { readonly line: number | null } })
+  | (CodeTestResult & { readonly needsSeed?: true; readonly loadError?: CodeErrorReport; readonly runtimeError?: CodeErrorReport })
   | { readonly kind: 'outOfMemory' }
   /** The page was closed or crashed while this answer was running. */
   | { readonly kind: 'interrupted' }

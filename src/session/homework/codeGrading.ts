@@ -136,6 +136,8 @@ async function gradeWith({ answer, grader }: GradingThreads, { stage }: CodeTask
     // Tests of such code fail or pass by accident, and say nothing about Raft.
     if (loadError !== undefined) return { kind: 'notYet', passed: 0, of: report.verdicts.length, first: null, loadError };
     const result = summarizeTestVerdicts(stage, request.code.text, report.verdicts);
+    const runtimeError = 'first' in result && result.first !== null ? report.errors[result.first.test] : undefined;
+    if (result.kind === 'notYet' && runtimeError !== undefined) return { ...result, runtimeError };
     // The source can declare that it saves its own state and then undo that at run time, so check what the grader observed.
     return result.kind === 'passed' && stage === 'disk' && !report.traits.savesByHand ? { kind: 'evades', stage } : result;
   }

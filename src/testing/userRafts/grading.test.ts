@@ -135,15 +135,34 @@ describe('a submission', () => {
   });
 
   it.each([
-    ['a syntax error', 'vote', `function oops( {\n${WHOLE_RAFT}`, /^the code can’t run: an error in line \d+$/],
-    ['no handlers', 'vote', '// Sorry.', /^the code can’t run$/],
-    ['no handlers', 'disk', '// Sorry.', /^the code can’t run$/],
+    ['a syntax error', 'vote', `function oops( {\n${WHOLE_RAFT}`, /^the code can’t run: an error in line \d+: The .+[^.]$/],
+    ['no handlers', 'vote', '// Sorry.', /^the code can’t run: This text has no handler yet/],
+    ['no handlers', 'disk', '// Sorry.', /^the code can’t run: This text has no handler yet/],
   ] as const)('with %s passes no test of the part “%s”, and isn’t blamed for a rule', async (_, stage, code, note) => {
     const verdict = (await gradeCodeAnswer({ ...task, stage }, code, { start: threads(), seed: 5 })) ?? expect.unreachable();
     expect(verdict).toMatchObject({ kind: 'notYet', passed: 0, first: null });
     const link = writeCodeAnswerLink({ task, name: 'Ann', code });
     const row = parseClassCodeAnswers(link, null)?.rows[0] ?? expect.unreachable();
     expect(writeRaftCourseWords.homework.note({ ...row, verdict })).toMatch(note);
+  });
+
+  it.each([
+    ['while (node.role) {}', 'This loop never ends'],
+    ['node.log[9].term;', 'node.log[9] is undefined'],
+  ])('that stops at “%s” has the error and its line in its row', async (mistake, error) => {
+    const code = editReferenceRaft('  node.currentTerm += 1;', `${mistake}\n  node.currentTerm += 1;`);
+    const verdict = (await gradeCodeAnswer(task, code, { start: threads(), seed: 5 })) ?? expect.unreachable();
+    const row = parseClassCodeAnswers(writeCodeAnswerLink({ task, name: 'Ann', code }), null)?.rows[0] ?? expect.unreachable();
+    const note = writeRaftCourseWords.homework.note({ ...row, verdict });
+    expect(note).toContain(`an error in line ${code.split('\n').indexOf(mistake) + 1}: ${error}`);
+    expect(note).toContain('; first to fail: ');
+  });
+
+  it('still has a row if its thread reports an error of an unknown kind', () => {
+    const row = parseClassCodeAnswers(writeCodeAnswerLink({ task, name: 'Ann', code: '' }), null)?.rows[0] ?? expect.unreachable();
+    const loadError = { line: 3, slip: { kind: 'unknown', line: 3 } as never };
+    const verdict = { kind: 'notYet', passed: 0, of: 1, first: null, loadError } as const;
+    expect(writeRaftCourseWords.homework.note({ ...row, verdict })).toBe('the code can’t run: an error in line 3');
   });
 
   it('has to pass with the editor’s seed and with the teacher’s', async () => {
