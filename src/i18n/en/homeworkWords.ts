@@ -235,8 +235,9 @@ export const homeworkWords = {
     title: 'Answers',
     detail:
       'Paste one link per line, or a table with a column of links. To choose the task, add its link on a line of its own. Otherwise the task with the most answers counts.',
-    judged: (count: number, title: string | null, real: string) =>
-      `${countWithNoun(count, 'answer')}${title === null ? '' : ` to “${title}”`}, graded in ${real} s on this device`,
+    size: (title: string | null, rows: number, students: number) =>
+      `${title === null ? '' : `“${title}”: `}${countWithNoun(rows, 'row')} from ${countWithNoun(students, 'student')}`,
+    judged: (size: string, real: string) => `${size}, graded in ${real} s on this device`,
     judging: (done: number, of: number) => `Grading ${done} of ${of}`,
     field: 'Links or a table',
     judge: 'Grade answers',

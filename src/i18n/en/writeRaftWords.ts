@@ -311,7 +311,6 @@ export const writeRaftCourseWords = {
     handed: (name: string) => `Send this link to your teacher. It contains your code and the name ${truncateText(name, 40)}.`,
     all: 'All answers',
 
-    batch: (count: number, title: string) => `${countWithNoun(count, 'answer')} to “${title}”`,
     held: 'The answers are code. It runs only when you say so, in a sandbox without network or storage.',
     run: (count: number) => (count === 1 ? 'Run it' : 'Run them'),
     runAgain: 'Grade all again',

@@ -190,8 +190,3 @@ function markSimilarAnswers(rows: readonly GradedSubmissionRow[], task: Homework
     return { ...row, same: { as, times }, mayBeCopied: (times && own.hasChosenTime) || own.count >= MIN_ACTIONS_FOR_COPY };
   });
 }
-
-/** Counts the rows of a table of grades in which a student has handed something in. */
-export function countAnswers(rows: readonly { readonly verdict: { readonly kind: string } }[]): number {
-  return rows.filter(({ verdict }) => verdict.kind !== 'missing').length;
-}

@@ -1,6 +1,7 @@
-/** DOM tests of homework without code: a teacher sets a task, students answer it, and the teacher grades the answers. */
+/** DOM tests of homework in which no code runs: a teacher sets a task, students answer it, and the teacher grades the answers. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
+import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import * as files from '../../ui/state/files.ts';
@@ -94,9 +95,24 @@ it('carries a task from the form to two students, and their answers to the table
   await user.click(screen.getByText('Paste others'));
   expect(screen.queryByText('Save as CSV')).toBeNull();
 
-  // A student without a link has a row, but no answer.
-  await fill(document.body, 'Links or a table', ['name,link', `Ann,${annsLink}`, 'Cy,'].join('\n'));
+  await fill(document.body, 'Links or a table', ['name,link', `Ann,${annsLink}`, 'Cy,', `Ann,${annsLink}`].join('\n'));
   await user.click(screen.getByText('Grade answers'));
-  expect(screen.getByText(/graded in/).textContent).toMatch(/^1 answer to “Two down”/);
+  expect(screen.getByText(/graded in/).textContent).toMatch(/^“Two down”: 3 rows from 2 students, /);
   expect(screen.getByText('Cy').closest('tr')?.textContent).toContain('missing');
+});
+
+const codeLink = (name: string, title = 'Votes') => writeCodeAnswerLink({ task: { title, text: '', stage: 'vote' }, name, code: name });
+const answersPart = () => screen.getByText('Answers').closest('[data-part]') as HTMLElement;
+
+async function paste(...lines: string[]): Promise<void> {
+  await fill(document.body, 'Links or a table', lines.join('\n'));
+  await user.click(screen.getByText('Grade answers'));
+  await screen.findByText('Paste others');
+}
+
+it('counts the rows and the students above a table of code', async () => {
+  await openPage();
+  await openForm();
+  await paste('name,link', `Ann,${codeLink('Ann')}`, `Ann,${codeLink('Ann')}`, `Ben,${codeLink('Ben', 'Other')}`, 'Cy,');
+  expect(textsIn(answersPart(), '[role=status]')).toEqual(['“Votes”: 4 rows from 3 students']);
 });

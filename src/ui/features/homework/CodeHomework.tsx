@@ -10,7 +10,6 @@ import { courseParts } from '../../../grader/testList.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedSubmission, markDuplicateSubmissions, submissionOutcome } from '../../../session/homework/duplicates.ts';
-import { countAnswers } from '../../../session/homework/batch.ts';
 import { type ClassCodeAnswers, type CodeAnswerRow, classCodeResultTotals } from '../../../session/homework/codeBatch.ts';
 import { INCONCLUSIVE_GRADES, parseSeed } from '../../../session/homework/codeGrade.ts';
 import { randomSeed } from '../../../session/homework/codeGrading.ts';
@@ -134,7 +133,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
       <header className={styles.answersHead}>
         <h2>{answers.title}</h2>
         <p role="status">
-          {progress === null ? words.batch(countAnswers(rows), task.title) : answers.judging(progress.done + 1, progress.of)}
+          {progress === null ? answers.size(task.title, rows.length, totals.students) : answers.judging(progress.done + 1, progress.of)}
         </p>
         <div className={styles.buttons}>
           {progress === null ? (

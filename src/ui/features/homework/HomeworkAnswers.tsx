@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
-import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals, countAnswers } from '../../../session/homework/batch.ts';
+import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals } from '../../../session/homework/batch.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedSubmission, submissionOutcome } from '../../../session/homework/duplicates.ts';
 import { Button } from '../../components/Button.tsx';
@@ -123,7 +123,10 @@ function SubmittedAnswers() {
           {progress !== null
             ? words.judging(progress.done, progress.of)
             : isGraded
-              ? words.judged(countAnswers(batch.rows), batch.task?.title ?? null, (tookMs / 1000).toFixed(1))
+              ? words.judged(
+                  words.size(batch.task?.title ?? null, batch.rows.length, classResultTotals(batch).students),
+                  (tookMs / 1000).toFixed(1),
+                )
               : words.detail}
         </p>
         {isGraded && (
