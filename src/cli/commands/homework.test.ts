@@ -124,6 +124,27 @@ it('grades code by the task of --task', async () => {
   expect(JSON.parse(printed)).toMatchObject({ answers: [{ name: 'Ann', verdict: 'otherTask' }] });
 });
 
+it('warns if two tasks have equally many answers, unless --task chooses', async () => {
+  const task = await makeTask();
+  const runs = [await makeAnswer(task, 'Ada'), await makeAnswer({ ...task, title: 'Other' }, 'Bob')].map(answerUrl);
+  const codeTask = { title: task.title, text: '', stage: 'vote' } as const;
+  const codes = [codeTask, { ...codeTask, title: 'Other' }].map((each, i) => writeCodeAnswerLink({ task: each, name: `S${i}`, code: '' }));
+  const file = join(folder, 'tie.txt');
+  for (const [links, taskLink] of [
+    [runs, writeTaskLink(task)],
+    [codes, writeCodeTaskLink(codeTask)],
+  ] as const) {
+    const grade = (...args: string[]) => homework([file, '--run-code', '--json', ...args], { start: dying });
+    writeFileSync(file, links.join('\n'));
+    const { complaint, printed } = await grade();
+    expect(complaint).toMatch(/“Other” has as many answers as “Another leader”.*--task/);
+    expect(JSON.parse(printed)).toMatchObject({ task: 'Another leader', tiedTask: 'Other' });
+    expect((await grade('--task', taskLink)).complaint).toBe('');
+    writeFileSync(file, [...links, links[1]].join('\n'));
+    expect((await grade()).complaint).toBe('');
+  }
+});
+
 it('aligns the table by the width of the names in a terminal', async () => {
   const file = join(folder, 'wide.csv');
   writeFileSync(file, `name,link\nAda,${answerUrl(await makeAnswer(await makeTask(), 'Ada'))}\n李小雷,`);

@@ -1,10 +1,11 @@
 /** `raft-playground homework`: grades students' answers. docs/teach/homework.md */
+import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { describeShareLinkError } from '../../i18n/en/shareWords.ts';
 import { writeRaftCourseWords } from '../../i18n/en/writeRaftWords.ts';
-import { gradeClassSubmissions } from '../../session/homework/batch.ts';
+import { type GradedClassSubmissions, gradeClassSubmissions } from '../../session/homework/batch.ts';
 import { formatCsv } from '../../session/homework/submissions.ts';
-import { parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
+import { type ClassCodeAnswers, parseClassCodeAnswers } from '../../session/homework/codeBatch.ts';
 import { randomSeed, type GradingOptions } from '../../session/homework/codeGrading.ts';
 import { readCodeTaskLink } from '../../session/homework/codeHomework.ts';
 import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
@@ -16,7 +17,7 @@ import { packageVersion } from '../io/packageFolder.ts';
 import { runWithProgress } from '../io/terminal.ts';
 import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError, UsageError } from '../parser/usageError.ts';
-import { formatHomeworkGradesJson, formatHomeworkGradesTable } from '../reports/homeworkReport.ts';
+import { formatHomeworkGradesJson, formatHomeworkGradesTable, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
 import { parseGradingSeed, ALLOW_USER_CODE_OPTION } from '../userCode/codeOptions.ts';
 import { startUserCodeProcess } from '../userCode/codeProcesses.ts';
 import { gradeAllSubmissions } from '../userCode/gradeClass.ts';
@@ -57,6 +58,7 @@ export const gradeHomeworkCommand = defineCommand(
     const codeBatch = isCode ? parseClassCodeAnswers(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftCourseWords.homework.needsFlag);
+      warnOfTie(codeBatch, context);
       const { start = startUserCodeProcess, patienceMs } = context;
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
       return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
@@ -65,6 +67,7 @@ export const gradeHomeworkCommand = defineCommand(
     const work = gradeClassSubmissions(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
     if (batch.rows.length === 0) throw new UsageError(words.answers.none);
+    warnOfTie(batch, context);
     context.print(
       format === 'json'
         ? formatHomeworkGradesJson(batch)
@@ -75,6 +78,12 @@ export const gradeHomeworkCommand = defineCommand(
     return batch.rows.filter(isCountedSubmission).every((row) => submissionOutcome(row) === 'passed') ? EXIT_CODES.ok : EXIT_CODES.failed;
   },
 );
+
+function warnOfTie({ task, tiedTask }: GradedClassSubmissions | ClassCodeAnswers, { printError }: CommandContext): void {
+  if (task === null || tiedTask === null) return;
+  const tie = escapeAndTruncate(words.answers.tie(task.title, tiedTask), 3 * MAX_CELL_LENGTH);
+  printError(`${tie} ${words.answers.chooseTaskByOption}`);
+}
 
 function parseTask<T>(hash: string, read: (hash: string) => T): T {
   try {

@@ -39,7 +39,7 @@ export function formatPassedTotal({ passed, students, toReview }: Record<'passed
   return `${words.answers.of(passed, students)} ${words.answers.passed}${rest}`;
 }
 
-export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions): string {
+export function formatHomeworkGradesJson({ task, tiedTask, rows }: GradedClassSubmissions): string {
   const answers = rows.map((graded) => {
     const { row, name, verdict, linkNames, same } = graded;
     return {
@@ -57,7 +57,7 @@ export function formatHomeworkGradesJson({ task, rows }: GradedClassSubmissions)
       note: words.note(graded),
     };
   });
-  return `${JSON.stringify({ task: task?.title ?? null, answers }, null, 2)}\n`;
+  return `${JSON.stringify({ task: task?.title ?? null, tiedTask, answers }, null, 2)}\n`;
 }
 
 /** Colours a row of the homework report green if the answer passed, and dims it if it doesn't count, such as a duplicate. */

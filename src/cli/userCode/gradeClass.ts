@@ -55,7 +55,7 @@ function csvPrinter(_batch: ClassCodeAnswers, conditions: GradingSeedAndVersion)
 }
 
 /** Prints a single JSON document at the end. */
-function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingSeedAndVersion): RowPrinter {
+function jsonPrinter({ task, tiedTask }: ClassCodeAnswers, conditions: GradingSeedAndVersion): RowPrinter {
   const answer = (each: CodeAnswerRow): object => {
     const { row, name, verdict, linkNames, same } = each;
     const tests =
@@ -86,7 +86,8 @@ function jsonPrinter({ task }: ClassCodeAnswers, conditions: GradingSeedAndVersi
   return {
     head: '',
     row: () => '',
-    foot: (rows) => `${JSON.stringify({ task: task.title, stage: task.stage, ...conditions, answers: rows.map(answer) }, null, 2)}\n`,
+    foot: (rows) =>
+      `${JSON.stringify({ task: task.title, tiedTask, stage: task.stage, ...conditions, answers: rows.map(answer) }, null, 2)}\n`,
   };
 }
 

@@ -238,6 +238,10 @@ export const homeworkWords = {
     size: (title: string | null, rows: number, students: number) =>
       `${title === null ? '' : `“${title}”: `}${countWithNoun(rows, 'row')} from ${countWithNoun(students, 'student')}`,
     judged: (size: string, real: string) => `${size}, graded in ${real} s on this device`,
+    tie: (title: string, tied: string) =>
+      `The task “${truncateText(tied, 60)}” has as many answers as “${truncateText(title, 60)}”, which is used because it comes first.`,
+    chooseTask: 'To choose the task, press “Paste others” and add its link on a line of its own.',
+    chooseTaskByOption: 'To choose the task, add --task with its link.',
     judging: (done: number, of: number) => `Grading ${done} of ${of}`,
     field: 'Links or a table',
     judge: 'Grade answers',

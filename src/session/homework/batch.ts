@@ -47,6 +47,8 @@ export interface GradedClassSubmissions {
    * refer to. Null if there is none.
    */
   readonly task: HomeworkTask | null;
+  /** The title of another task with as many answers as `task`, if the answers chose the task. Otherwise null. */
+  readonly tiedTask: string | null;
   readonly rows: readonly GradedSubmissionRow[];
 }
 
@@ -62,13 +64,14 @@ export function* gradeClassSubmissions(
   const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const linked = given === null ? firstReadableTask(tasks) : null;
-  const task =
-    given ??
-    linked?.task ??
-    mostCommonTask(
-      answers.map((answer) => answer.task),
-      taskIdentityKey,
-    );
+  const chosen = given ?? linked?.task;
+  const { task, tiedTask } =
+    chosen === undefined
+      ? mostCommonTask(
+          answers.map((answer) => answer.task),
+          taskIdentityKey,
+        )
+      : { task: chosen, tiedTask: null };
   const rows: GradedSubmissionRow[] = [];
   for (const each of read) {
     yield { done: rows.length, of: read.length };
@@ -78,7 +81,7 @@ export function* gradeClassSubmissions(
   const explained = (task === null ? rows : markSimilarAnswers(rows, task)).map((row) =>
     linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row,
   );
-  return { task, rows: markDuplicateSubmissions(explained) };
+  return { task, tiedTask, rows: markDuplicateSubmissions(explained) };
 }
 
 /** Counts a class's results by outcome, for the page and the command line. Each student is counted once. */

@@ -40,6 +40,8 @@ export interface CodeAnswerRow extends SubmissionMarks {
 /** The answers of a class to one coding task. */
 export interface ClassCodeAnswers {
   readonly task: CodeTask;
+  /** The title of another task with as many answers as `task`, if the answers chose the task. Otherwise null. */
+  readonly tiedTask: string | null;
   readonly rows: readonly CodeAnswerRow[];
   /** The seed and version with which the rows were graded. Absent if grading has not started. */
   readonly terms?: GradingSeedAndVersion;
@@ -62,13 +64,9 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
   if (given === null && linked === undefined && (tasks.length > 0 || !isMostlyCode)) return null;
   if (submissions.length === 0) return null;
   const rows = submissions.map(parseSubmission);
-  const task =
-    given ??
-    linked?.task ??
-    mostCommonTask(
-      rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task])),
-      taskKey,
-    );
+  const chosen = given ?? linked?.task;
+  const answered = rows.flatMap(({ answer }) => (answer === null ? [] : [answer.task]));
+  const { task, tiedTask } = chosen === undefined ? mostCommonTask(answered, taskKey) : { task: chosen, tiedTask: null };
   if (task === null) return null;
   const isOfTask = (answer: CodeAnswer): boolean => taskKey(answer.task) === taskKey(task);
   const solution = stripCommentsAndSpace(coursePartSolutionSource(task.stage));
@@ -82,7 +80,7 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
     const match = matches.get(row);
     return match === undefined ? row : { ...row, same: { as: match.name } };
   };
-  return { task, rows: rows.map(compared) };
+  return { task, tiedTask, rows: rows.map(compared) };
 }
 
 type CodeTotal = 'students' | 'passed' | 'notYet' | 'notJudged' | 'toReview' | 'invalid' | 'notCounted';

@@ -91,7 +91,7 @@ it('saves grades per link, seed and version, and restores the answer being grade
   const links = [link('Ann'), link('Ben'), link('Cy')];
   const passed = { kind: 'passed', passed: 1, of: 1, first: null } as const;
   const rows = read(...links).rows.map((row, i) => (i === 0 ? { ...row, verdict: passed } : row));
-  saveGrades(storage, { task, rows, terms }, rows[1] ?? null);
+  saveGrades(storage, { task, tiedTask: null, rows, terms }, rows[1] ?? null);
 
   const restored = read(...links);
   expect([kinds(restored), restored.terms]).toEqual([['passed', 'interrupted', 'notRun'], terms]);

@@ -1,6 +1,7 @@
 /** DOM tests of homework in which no code runs: a teacher sets a task, students answer it, and the teacher grades the answers. */
 import { screen, within } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
+import { answerUrl, makeAnswer, makeTask } from '../../session/homework/class.testkit.ts';
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
@@ -115,4 +116,15 @@ it('counts the rows and the students above a table of code', async () => {
   await openForm();
   await paste('name,link', `Ann,${codeLink('Ann')}`, `Ann,${codeLink('Ann')}`, `Ben,${codeLink('Ben', 'Other')}`, 'Cy,');
   expect(textsIn(answersPart(), '[role=status]')).toEqual(['“Votes”: 4 rows from 3 students']);
+});
+
+it('warns if two tasks have equally many answers', async () => {
+  await openPage();
+  await openForm();
+  await paste(codeLink('Ann'), codeLink('Ben', 'Other'));
+  expect(answersPart().textContent).toMatch(/“Other” has as many answers as “Votes”.*add its link/);
+  await user.click(screen.getByText('Paste others'));
+  const task = await makeTask();
+  await paste(answerUrl(await makeAnswer(task, 'Ann')), answerUrl(await makeAnswer({ ...task, title: 'Other' }, 'Ben')));
+  expect(answersPart().textContent).toContain('“Other” has as many answers as “Another leader”');
 });

@@ -24,6 +24,7 @@ import { useHomeworkWords, useWriteRaftWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
 import { navigateToExercise } from '../../state/lazyModes.ts';
 import { createDraftStore, triedTaskLink } from '../../state/homework/draftStore.ts';
+import { TaskTieWarning } from './TaskTieWarning.tsx';
 import styles from './HomeworkPage.module.css';
 
 /** Opens the link of a coding task or answer, given from its `#` on. */
@@ -146,6 +147,7 @@ export function CodeSubmissionsTable({ batch }: { batch: ClassCodeAnswers }) {
           </Button>
         </div>
       </header>
+      <TaskTieWarning batch={batch} />
       <p className={styles.held}>
         <label className={styles.seed}>
           {words.seed}

@@ -22,6 +22,7 @@ import { usePage } from '../../state/PageProvider.tsx';
 import { navigate, revealOpenedRun } from '../../state/navigation.ts';
 import { goToPagePart, requestedPagePart } from '../../state/pageParts.ts';
 import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
+import { TaskTieWarning } from './TaskTieWarning.tsx';
 import styles from './HomeworkPage.module.css';
 
 /** Shows one row per answer, each with a button that opens its run. */
@@ -40,6 +41,7 @@ function AnswerTable({ batch }: { batch: GradedClassSubmissions }) {
   const [lower, upper] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
   return (
     <>
+      <TaskTieWarning batch={batch} />
       <p className={styles.counts}>
         {counts.map(([count, word]) => (
           <span key={word}>
