@@ -60,3 +60,29 @@ it('tells students of the same name apart by email addresses under any header', 
   const names = namesUnder('Vorname;E-Mail-Adresse', 'Jo;ray@uni.edu', 'Jo;lee@uni.edu', 'Tom;tom@uni.edu');
   expect(names).toEqual(['Jo (ray@uni.edu)', 'Jo (lee@uni.edu)', 'Tom']);
 });
+
+const URL = 'https://x.org/#v1.c.AAAA';
+const found = (text: string) => findSubmissions(text).submissions.map(({ name, link }) => [name, link]);
+
+it.each([
+  `Dear Dr X,\n\nhere is my homework: ${URL}.\n\nBest, Cora`,
+  `Servus,\n${URL}\nPfiat di, Cora`,
+  `Hi, here is my homework: ${URL}\nBest regards,\nCora`,
+  `Hello, ${URL}\nCheers, Cora`,
+  `Dear Dr X,\nsorry for the delay, here it is: ${URL}, as promised.\nBest, Cora`,
+  `${URL}, thanks\nCora, group 2`,
+])('takes no student from the greeting or the sign-off of the mail %j', (mail) => {
+  expect(found(mail)).toEqual([[null, '#v1.c.AAAA']]);
+});
+
+it.each([
+  `Bob,${URL}\nHal,`,
+  `Bob, ${URL}\nHal, forgot it`,
+  `Bob, here it is: ${URL}\nHal,`,
+  `Best, ${URL}\nBob, ${URL}\nHal,`,
+  `Name, Link\nBest, dear Dr X here it is: ${URL}\nHal,`,
+  `Wer,Abgabe\nBob,"Dear Dr X,\nhere: ${URL}\nBest, Bob"\nHal,`,
+  `Bob,see ${URL}\nBest,\nHal,`,
+])('reports the student without a link in the class list %j', (list) => {
+  expect(found(list).at(-1)).toEqual(['Hal', null]);
+});

@@ -27,11 +27,14 @@ export interface FoundSubmissions {
 const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 /** Marks a row or a column as the place of the teacher's task link. */
 const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lecturer|instructor)(?![\p{L}@])/iu;
+/** Matches the start of a mail's greeting or sign-off. */
+const MAIL_PHRASE =
+  /^\s*(dear|hi|hello|hey|good (morning|afternoon|evening)|best|(kind |warm )?regards|thanks|thank you|cheers|sincerely|hallo|liebe[rs]?|sehr geehrter?|bonjour|hola)(\s|[.!]?$)/i;
 /** The number of characters that are examined to guess a table's separator. */
 const SEPARATOR_SAMPLE_CHARS = 100_000;
 
 /**
- * Finds the links to students' homework answers, and to homework tasks, in any text. Accepts plain lines, and tables separated by
+ * Finds the links to students' homework answers, and to homework tasks, in any text. Accepts plain lines, mails, and tables separated by
  * commas, semicolons, tabs or pipes.
  */
 export function findSubmissions(text: string): FoundSubmissions {
@@ -42,7 +45,7 @@ export function findSubmissions(text: string): FoundSubmissions {
     .replaceAll(/%23(?=v\d)/gi, '#');
   const rows = parseTable(plain);
   const column = findLinkColumn(rows);
-  if (column !== null) return submissionsFromTable(rows, column);
+  if (column !== null && !isMail(rows)) return submissionsFromTable(rows, column);
   return { submissions: submissionsFromLines(plain), tasks: plain.split(/\r?\n/).flatMap(taskLinksInRow) };
 }
 
@@ -149,6 +152,22 @@ function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
     for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
   const max = counts.reduce((a, b) => Math.max(a, b));
   return max === 0 ? null : counts.lastIndexOf(max);
+}
+
+/**
+ * Returns whether `rows` are sentences that were split at their punctuation. A table that is taken for a mail loses its students
+ * without a link, so any sign of a table decides.
+ */
+function isMail(rows: readonly (readonly string[])[]): boolean {
+  const hasAnswer = (cell: string): boolean => linksIn(cell, 'a').length > 0;
+  const first = rows.findIndex((row) => row.some(hasAnswer));
+  if (rows.slice(0, first).some((row) => row.some(isNameHeader))) return false;
+  const labelsOf = (row: readonly string[]): string[] => row.filter((cell) => cell.trim() !== '' && !hasAnswer(cell));
+  const labelled = rows.filter((row) => row.some(hasAnswer) && labelsOf(row).length > 0);
+  const isSentence = (row: readonly string[]): boolean =>
+    row.slice(1).every((cell) => /^( |$)/.test(cell)) &&
+    (row.some((cell) => hasAnswer(cell) && /\s/.test(cell.trim())) || labelsOf(row).some((cell) => MAIL_PHRASE.test(cell)));
+  return labelled.length === 0 || (labelled.every(isSentence) && rows.some((row) => row.some((cell) => MAIL_PHRASE.test(cell))));
 }
 
 /** Returns the student's name in each row, or null if the table has no column of names. */
