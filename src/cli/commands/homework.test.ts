@@ -145,6 +145,12 @@ it('warns if two tasks have equally many answers, unless --task chooses', async 
   }
 });
 
+it('says that the only link to code was cut off, also with --seed', async () => {
+  const file = join(folder, 'cut.txt');
+  writeFileSync(file, writeCodeAnswerLink({ task: { title: 'Task', text: '', stage: 'vote' }, name: 'Ann', code: 'one' }).slice(0, -9));
+  expect(await homework([file, '--run-code', '--seed', '1'])).toMatchObject({ code: 1, printed: expect.stringContaining('was cut off') });
+});
+
 it('aligns the table by the width of the names in a terminal', async () => {
   const file = join(folder, 'wide.csv');
   writeFileSync(file, `name,link\nAda,${answerUrl(await makeAnswer(await makeTask(), 'Ada'))}\n李小雷,`);

@@ -63,10 +63,10 @@ export const gradeHomeworkCommand = defineCommand(
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
       return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
     }
-    if (seed !== undefined) throw new ArgumentError('--seed is for answers that are code.');
     const work = gradeClassSubmissions(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
     if (batch.rows.length === 0) throw new UsageError(words.answers.none);
+    if (seed !== undefined && batch.task !== null) throw new ArgumentError('--seed is for answers that are code.');
     warnOfTie(batch, context);
     context.print(
       format === 'json'

@@ -71,7 +71,7 @@ const verdictNotes: SentenceBuildersByKind<TaskVerdict | UngradableAnswer> = {
   otherStart: () => say`the run was changed before the task begins`,
   otherCore: ({ core }) => say`made by version ${core} of the core, which plays it differently`,
   tooLong: ({ most }) => say`more than ${formatWithCommas(most)} events`,
-  unreadable: ({ trouble }) => [trouble === null ? 'not a link to an answer' : describeShareLinkError(trouble).replace(/\.$/, '')],
+  unreadable: (verdict) => [describeUnreadableHomework(verdict)],
   missing: ({ isTaskLink }) => [describeMissingHomework(isTaskLink)],
 };
 
@@ -133,6 +133,11 @@ export function describeHomeworkNames({ name, linkNames, hasUnexpectedName, clas
     ...(GARBLED_TEXT.test(name ?? '') ? ['the name looks garbled: save the file as UTF-8'] : []),
     ...(hasUnexpectedName && linkNames !== null ? [`the name in the link is “${shortName(linkNames)}”${classmate}`] : []),
   ];
+}
+
+export function describeUnreadableHomework({ trouble, isCode }: Extract<UngradableAnswer, { kind: 'unreadable' }>): string {
+  if (trouble !== null) return describeShareLinkError(trouble).replace(/\.$/, '');
+  return isCode ? 'an answer to a coding task' : 'not a link to an answer';
 }
 
 export function describeMissingHomework(isTaskLink = false): string {

@@ -20,12 +20,12 @@ import { type AuthorshipOutcome, isCountedSubmission, submissionOutcome } from '
 import { coursePartSummaries, courseStepInstructions } from './courseTasks.ts';
 import { describeFuzzFailure } from './fuzzWords.ts';
 import { describeSandboxError } from './refusals.ts';
-import { describeShareLinkError } from './shareWords.ts';
 import {
   describeDuplicateHomework,
   describeHomeworkNames,
   describeHomeworkTaskRow,
   describeMissingHomework,
+  describeUnreadableHomework,
   BORROWED_HOMEWORK_LABEL,
   DUPLICATE_HOMEWORK_LABEL,
 } from './homeworkWords.ts';
@@ -130,7 +130,7 @@ function verdictNote(verdict: CodeAnswerRow['verdict']): string | null {
     case 'otherTask':
       return `an answer to another task${verdict.title === null ? '' : `, “${truncateText(verdict.title, 60)}”`}`;
     case 'unreadable':
-      return verdict.trouble === null ? 'not a link to an answer' : describeShareLinkError(verdict.trouble).replace(/\.$/, '');
+      return describeUnreadableHomework(verdict);
     case 'missing':
       return describeMissingHomework(verdict.isTaskLink);
   }

@@ -3,7 +3,7 @@
 
 import { assertDefined } from '../../base/assert.ts';
 import type { Resumable } from '../../base/resumable.ts';
-import { detectShareLinkKind } from '../links/link.ts';
+import { detectShareLinkKind, unpackLink } from '../links/link.ts';
 import { LinkError, type ShareLinkErrorReason } from '../links/linkContents.ts';
 import { startingRunWithSeed, isValidStudentSeed, normalizeStudentName } from './taskStart.ts';
 import { type SubmissionMarks, submissionOutcome, isCountedSubmission, markDuplicateSubmissions } from './duplicates.ts';
@@ -35,8 +35,8 @@ export interface GradedSubmissionRow extends SubmissionMarks {
 
 /** Why a student's homework submission cannot be graded: it is unreadable or missing. */
 export type UngradableAnswer =
-  /** `trouble` is the link's error, or null if the text is not a link to this kind of answer. */
-  | { readonly kind: 'unreadable'; readonly trouble: ShareLinkErrorReason | null }
+  /** `trouble` is the link's error, or null if the text is not a link to this kind of answer, such as code among runs. */
+  | { readonly kind: 'unreadable'; readonly trouble: ShareLinkErrorReason | null; readonly isCode?: true }
   /** The student's cell in the table is empty, or has a task's link. */
   | { readonly kind: 'missing'; readonly isTaskLink?: true };
 
@@ -115,8 +115,10 @@ function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn }
   const unread = { row, name, link, linkNames: null, answer: null, ...(lacksNameColumn && { lacksNameColumn }) };
   if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
   if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
-  if (detectShareLinkKind(link) === 'c') return { ...unread, verdict: { kind: 'unreadable', trouble: null } };
   try {
+    // Code ends up here if most answers are runs, or if all links to code are damaged. Unpacking it names the damage.
+    if (detectShareLinkKind(link) === 'c')
+      return unpackLink(link, 'c', () => ({ ...unread, verdict: { kind: 'unreadable', trouble: null, isCode: true } }));
     const answer = readAnswerLink(link);
     const isOther = name !== null && normalizeStudentName(name) !== normalizeStudentName(answer.name);
     return { ...unread, name: name ?? answer.name, linkNames: isOther ? answer.name : null, answer };

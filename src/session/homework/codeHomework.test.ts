@@ -62,7 +62,11 @@ describe('a class’s code answers', () => {
   it('aren’t detected if most links are run answers, and a code link among those is unreadable', () => {
     const text = ['#v1.a.AAAAAAAA', '#v1.a.BBBBBBBB', link('Ann')].join('\n');
     expect(parseClassCodeAnswers(text, null)).toBeNull();
-    expect(runToCompletion(gradeClassSubmissions(text, null)).rows[2]?.verdict).toEqual({ kind: 'unreadable', trouble: null });
+    expect(runToCompletion(gradeClassSubmissions(text, null)).rows[2]?.verdict).toEqual({
+      kind: 'unreadable',
+      trouble: null,
+      isCode: true,
+    });
   });
 });
 

@@ -1,5 +1,6 @@
-/** Checks which columns of a table identify the students. */
+/** Checks which links and students are found in tables, mails and web pages. */
 import { expect, it } from 'vitest';
+import { writeCodeAnswerLink, writeCodeTaskLink } from './codeHomework.ts';
 import { findSubmissions } from './submissions.ts';
 
 /** Returns the names in a form's export whose second column has `header` and `cells`. The last student has no link. */
@@ -85,4 +86,50 @@ it.each([
   `Bob,see ${URL}\nBest,\nHal,`,
 ])('reports the student without a link in the class list %j', (list) => {
   expect(found(list).at(-1)).toEqual(['Hal', null]);
+});
+
+const task = {
+  title: 'Votes',
+  text: 'Write onRequestVote until Friday, and mail me the link that the page shows.',
+  stage: 'vote',
+} as const;
+const long = writeCodeAnswerLink({ task, name: 'Cora', code: Array.from({ length: 200 }, (_, i) => i ** 3).join() });
+const wrap = (text: string, width: number, lineBreak: string): string =>
+  (text.match(new RegExp(`.{1,${width}}`, 'g')) ?? []).join(lineBreak);
+
+it.each(['\n', '\r\n', ' \n', '\n> ', '=\r\n'])('rejoins a link that was wrapped with %j, and keeps the line numbers', (lineBreak) => {
+  // One of the widths makes the link end exactly at the end of a line.
+  for (const width of [72, 76, `https://x.org/${long}`.length / 2].map(Math.ceil)) {
+    const mail = `${wrap(`https://x.org/${long}`, width, lineBreak)}\nCora\n${URL}`;
+    expect(findSubmissions(mail).submissions).toMatchObject([
+      { row: 1, link: long },
+      { row: mail.split('\n').length, link: '#v1.c.AAAA' },
+    ]);
+  }
+});
+
+it('rejoins a wrapped link in a cell, before punctuation, and to a task', () => {
+  const table = `name,link\nCora,"${wrap(long, 76, '\n')}. Thanks"\nHal,`;
+  expect(findSubmissions(table).submissions).toMatchObject([
+    { row: 2, link: long },
+    { row: 3, name: 'Hal' },
+  ]);
+  expect(findSubmissions(wrap(writeCodeTaskLink(task), 60, '\n')).tasks).toEqual([{ row: 1, link: writeCodeTaskLink(task) }]);
+});
+
+it('doesn’t join the next line to a whole link or to one that was cut off', () => {
+  for (const link of [long, long.slice(0, -9)])
+    expect(found(`Cora,${link}\nHal,`)).toEqual([
+      ['Cora', link],
+      ['Hal', null],
+    ]);
+});
+
+it.each([
+  `<p><a href="${URL}">${URL}</a></p>`,
+  `<html xmlns="http://www.w3.org/1999/xhtml">\n<p style="a:b;c:d"><a href="${URL}">\n${URL}\n</a>&nbsp;</p>\n<p style="a:b;c:d">Bye</p>`,
+  `<a href="${URL}">${URL.slice(0, -2)}…</a>`,
+  `${URL}<${URL}>`,
+])('counts the link in %j once', (text) => {
+  expect(found(text)).toEqual([[null, '#v1.c.AAAA']]);
 });

@@ -1,5 +1,6 @@
 /** Extracts the students' names and answer links from pasted text or a CSV export, and writes tables of results as CSV. */
 import { dsvFormat } from 'd3';
+import { isHtml, linksIn, repairLinks } from './linksInText.ts';
 import { isNameHeader, readStudentNames } from './nameColumns.ts';
 
 /** One student's homework submission in the text or table that the teacher pasted. The submission may be empty or unreadable. */
@@ -24,7 +25,6 @@ export interface FoundSubmissions {
   readonly tasks: readonly { readonly row: number; readonly link: string }[];
 }
 
-const LINK = /#v\d{1,6}\.([a-z]+)\.[\w-]*/g;
 /** Marks a row or a column as the place of the teacher's task link. */
 const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lecturer|instructor)(?![\p{L}@])/iu;
 /** Matches the start of a mail's greeting or sign-off. */
@@ -34,16 +34,12 @@ const MAIL_PHRASE =
 const SEPARATOR_SAMPLE_CHARS = 100_000;
 
 /**
- * Finds the links to students' homework answers, and to homework tasks, in any text. Accepts plain lines, mails, and tables separated by
+ * Finds the links to students' homework answers, and to homework tasks, in any text. Accepts plain lines, mails, HTML, and tables separated by
  * commas, semicolons, tabs or pipes.
  */
 export function findSubmissions(text: string): FoundSubmissions {
-  // Mail programs that scan links rewrite their `#` as `%23`.
-  const plain = text
-    .normalize()
-    .replace(/^\uFEFF/, '')
-    .replaceAll(/%23(?=v\d)/gi, '#');
-  const rows = parseTable(plain);
+  const plain = repairLinks(text.normalize().replace(/^\uFEFF/, ''));
+  const rows = isHtml(text) ? [] : parseTable(plain);
   const column = findLinkColumn(rows);
   if (column !== null && !isMail(rows)) return submissionsFromTable(rows, column);
   return { submissions: submissionsFromLines(plain), tasks: plain.split(/\r?\n/).flatMap(taskLinksInRow) };
@@ -60,7 +56,7 @@ function submissionsFromTable(rows: readonly (readonly string[])[], column: numb
     if (!students.has(row)) return [];
     const cell = row[column] ?? '';
     const student = { row: i + 1, name: names?.[i] ?? null, empty: cell.trim() === '', ...(names === null && { lacksNameColumn: true }) };
-    const links = [...new Set(linksIn([cell, ...row].join('\n'), 'a'))];
+    const links = linksIn([cell, ...row].join('\n'), 'a');
     if (links.length > 0) return links.map((link) => ({ ...student, link }));
     return [{ ...student, link: null, ...(hasTaskLink(cell) && { isTaskLink: true }) }];
   });
@@ -100,11 +96,6 @@ export function formatCsv(rows: readonly (readonly (string | number | null)[])[]
 function formatCsvText(text: string): string {
   const escaped = text.replace(/^\s*[=+\-@\t\r]/, "'$&").replaceAll(/[;\t\r\n](?=[ "]*[=+\-@])/g, "$&'");
   return /[",;\t\r\n]/.test(escaped) ? `"${escaped.replaceAll('"', '""')}"` : escaped;
-}
-
-/** Returns the answer links (`a`) or the task links (`t`) in `text`, including those of coding homework. */
-function linksIn(text: string, kind: 'a' | 't'): string[] {
-  return [...text.matchAll(LINK)].flatMap(([link, of]) => (of === kind || of === (kind === 'a' ? 'c' : 'w') ? [link] : []));
 }
 
 /** Splits `text` into cells, using the separator in Excel's `sep=` line, or else the one that occurs in most rows. */

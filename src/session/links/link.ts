@@ -125,6 +125,11 @@ export function prependChecksum(body: string): string {
   return checksumOf(body) + body;
 }
 
+/** Returns whether a payload is whole and unchanged. One that is too long to be read isn't checked, and counts as invalid. */
+export function hasValidChecksum(payload: string): boolean {
+  return payload.length <= MAX_PAYLOAD_LENGTH && payload.slice(0, CHECKSUM_LENGTH) === checksumOf(payload.slice(CHECKSUM_LENGTH));
+}
+
 /**
  * Verifies and decompresses a payload from `compressPayload`.
  * @throws LinkError if it is truncated, altered or too large
@@ -132,10 +137,9 @@ export function prependChecksum(body: string): string {
 export function decompressPayload(payload: string): string {
   if (payload.length > MAX_PAYLOAD_LENGTH) throw new LinkError({ kind: 'tooLarge', most: MAX_PAYLOAD_LENGTH });
   const body = payload.slice(CHECKSUM_LENGTH);
-  const isIntact = payload.slice(0, CHECKSUM_LENGTH) === checksumOf(body);
   const bytes = tryInflate(body);
   if (bytes === 'ends early') throw new LinkError({ kind: 'cutOff' });
-  if (!isIntact || bytes === null) throw new LinkError({ kind: 'altered' });
+  if (!hasValidChecksum(payload) || bytes === null) throw new LinkError({ kind: 'altered' });
   if (bytes.length >= MAX_INFLATED_BYTES) throw new LinkError({ kind: 'tooLarge', most: MAX_INFLATED_BYTES });
   return strFromU8(bytes);
 }
