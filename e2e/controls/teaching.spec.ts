@@ -235,7 +235,7 @@ test('answers are read from a file, and their grades are saved as CSV', { tag: '
   await Playground.openDefault(page);
   await chooseFromTeach(page, /^Check students/);
   const openFile = async (text: string): Promise<void> => {
-    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'From a file…').click()]);
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'From files…').click()]);
     await chooser.setFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
   };
 

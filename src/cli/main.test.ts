@@ -115,7 +115,8 @@ describe('files', () => {
     // The page itself reports what it can't use.
     if (name === 'serve') return;
     expect(await run([name, empty])).toEqual(refusal(`${empty} is empty.`));
-    expect(await run([name, subfolder])).toEqual(refusal(name === 'check-logs' ? `${subfolder} is empty.` : `${subfolder} is a folder.`));
+    const readsFolders = name === 'check-logs' || name === 'homework';
+    expect(await run([name, subfolder])).toEqual(refusal(readsFolders ? `${subfolder} is empty.` : `${subfolder} is a folder.`));
   });
 
   // A link to itself is unreadable even for root.

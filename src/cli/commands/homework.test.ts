@@ -1,7 +1,8 @@
 /** Tests `homework`, with real child processes for `--run-code`. src/testing/userRafts/grading.test.ts has the tests that need none. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { zipSync } from 'fflate';
 import { afterAll, expect, it, vi } from 'vitest';
 import { coursePartSolutionSource, coursePartStarterSource } from '../../grader/course/stepSources.ts';
 import type { CoursePart } from '../../grader/testList.ts';
@@ -149,6 +150,57 @@ it('says that the only link to code was cut off, also with --seed', async () => 
   const file = join(folder, 'cut.txt');
   writeFileSync(file, writeCodeAnswerLink({ task: { title: 'Task', text: '', stage: 'vote' }, name: 'Ann', code: 'one' }).slice(0, -9));
   expect(await homework([file, '--run-code', '--seed', '1'])).toMatchObject({ code: 1, printed: expect.stringContaining('was cut off') });
+});
+
+/** Writes the files into a new folder, and returns its path. */
+function download(files: Record<string, string | Uint8Array>): string {
+  const root = mkdtempSync(join(folder, 'download-'));
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), content);
+  }
+  return root;
+}
+
+it('grades a folder, and takes the students’ names from Moodle’s folders', async () => {
+  const link = answerUrl(await makeAnswer(await makeTask(), 'Ada'));
+  const page = `<!DOCTYPE html><p><a href="${link}">${link}</a></p>`;
+  const root = download({
+    'Ada King_1_assignsubmission_onlinetext/onlinetext.html': page,
+    'Bob Ray_2_assignsubmission_onlinetext/onlinetext.html': page,
+    'Cy Lee_3_assignsubmission_file/raft.js': '// https://raft.github.io',
+    'Di Fox_4_assignsubmission_onlinetext/onlinetext.html': '',
+    '.DS_Store': 'junk',
+  });
+  const { code, printed } = await homework([root, '--json']);
+  expect(JSON.parse(printed)).toMatchObject({
+    answers: [
+      { row: 1, name: 'Ada King', passed: true, file: expect.stringMatching(/Ada King.*onlinetext\.html$/), rowInFile: 1 },
+      { row: 2, name: 'Bob Ray', passed: false, duplicateOf: 1 },
+      { row: 3, name: 'Cy Lee', verdict: 'unreadable', note: expect.stringMatching(/source code.*raft\.js/) },
+      { row: 4, name: 'Di Fox', verdict: 'missing' },
+    ],
+  });
+  expect(code).toBe(1);
+});
+
+it('grades several files of code, reads each once, and names a file without an answer', async () => {
+  const task = { title: 'Task', text: '', stage: 'vote' } as const;
+  const root = download({ 'a.txt': writeCodeAnswerLink({ task, name: 'Ann', code: 'one' }), 'b.txt': 'I forgot.' });
+  const args = [join(root, 'a.txt'), root, '--run-code'];
+  expect((await homework([...args, '--csv'], { start: dying })).printed).toMatch(/\nAnn,not judged,.*\n.*b\.txt,unreadable,.*,2\n$/);
+  const report = JSON.parse((await homework([...args, '--json'], { start: dying })).printed) as Report;
+  expect(report.answers).toMatchObject([{ file: join(root, 'a.txt') }, { name: null, file: join(root, 'b.txt') }]);
+});
+
+it.each([
+  ['all.zip', zipSync({ 'a.txt': Buffer.from('#v1.c.AAAA') }, { level: 0 }), /all\.zip is an archive.* [Uu]npack it/],
+  ['raft.js', WHOLE_RAFT, /raft\.js is source code.*Hand in/],
+  ['answer.docx', zipSync({}), /answer\.docx is a document/],
+  ['empty.txt', '', /empty\.txt is empty/],
+])('says why %s has no answers', async (name, content, cause) => {
+  const file = join(download({ [name]: content }), name);
+  expect(await homework([file])).toEqual({ code: 2, printed: '', complaint: expect.stringMatching(cause) });
 });
 
 it('aligns the table by the width of the names in a terminal', async () => {

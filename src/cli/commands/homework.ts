@@ -12,7 +12,7 @@ import { isCountedSubmission, submissionOutcome } from '../../session/homework/d
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { detectShareLinkKind } from '../../session/links/link.ts';
 import { LinkError } from '../../session/links/linkContents.ts';
-import { readTextFile } from '../io/files.ts';
+import { readAnswerFiles } from '../io/answerFiles.ts';
 import { packageVersion } from '../io/packageFolder.ts';
 import { runWithProgress } from '../io/terminal.ts';
 import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
@@ -29,9 +29,9 @@ export const gradeHomeworkCommand = defineCommand(
   {
     name: 'homework',
     summary: 'Grade students’ answers',
-    usage: ['[OPTIONS] FILE'],
-    operands: { FILE: 'The answers: one link a line, or a CSV with a column of links; - is standard input' },
-    maxOperands: 1,
+    usage: ['[OPTIONS] FILE...'],
+    operands: { FILE: 'Text or HTML with links, a CSV with a column of links, or a folder of such files; - is standard input' },
+    maxOperands: 'any',
     options: {
       task: { value: 'LINK', help: 'Grade by this task. Default: the task linked in FILE, or the one with the most answers' },
       csv: { help: 'Print CSV instead of a table' },
@@ -45,17 +45,18 @@ export const gradeHomeworkCommand = defineCommand(
     },
     examples: [
       ['answers.csv', 'Print a table of grades'],
+      ['downloads/', 'Grade a folder with one file per student'],
       ['answers.csv --run-code --csv > grades.csv', 'Grade answers that are code'],
     ],
     exitCodes: '0: every student passed. 1: one didn’t. 2: invalid input, or no answers.',
   },
-  async ({ options: { task, seed, 'run-code': runsCode }, operands: [file], given }, context: HomeworkContext) => {
-    if (file === undefined) throw new ArgumentError('Name the file with the answers.');
+  async ({ options: { task, seed, 'run-code': runsCode }, operands, given }, context: HomeworkContext) => {
+    if (operands.length === 0) throw new ArgumentError('Name the file with the answers.');
     const format = given.findLast((option) => option === 'csv' || option === 'json') ?? 'table';
-    const text = readTextFile(file);
+    const files = readAnswerFiles(operands);
     const hash = task === undefined ? null : task.slice(Math.max(0, task.indexOf('#')));
     const isCode = hash === null || detectShareLinkKind(hash) === 'w';
-    const codeBatch = isCode ? parseClassCodeAnswers(text, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
+    const codeBatch = isCode ? parseClassCodeAnswers(files, hash === null ? null : parseTask(hash, readCodeTaskLink)) : null;
     if (codeBatch !== null) {
       if (!runsCode) throw new UsageError(writeRaftCourseWords.homework.needsFlag);
       warnOfTie(codeBatch, context);
@@ -63,9 +64,9 @@ export const gradeHomeworkCommand = defineCommand(
       const grading = { start, ...(patienceMs !== undefined && { patienceMs }), seed: seed ?? randomSeed(), version: packageVersion() };
       return (await gradeAllSubmissions(codeBatch, format, grading, context)) ? EXIT_CODES.ok : EXIT_CODES.failed;
     }
-    const work = gradeClassSubmissions(text, hash === null || isCode ? null : parseTask(hash, readTaskLink));
+    const work = gradeClassSubmissions(files, hash === null || isCode ? null : parseTask(hash, readTaskLink));
     const batch = runWithProgress(work, context, ({ done, of }) => `Grading answer ${done + 1} of ${of}`);
-    if (batch.rows.length === 0) throw new UsageError(words.answers.none);
+    if (batch.rows.length === 0) throw new UsageError(escapeAndTruncate(words.answers.none(files), 3 * MAX_CELL_LENGTH));
     if (seed !== undefined && batch.task !== null) throw new ArgumentError('--seed is for answers that are code.');
     warnOfTie(batch, context);
     context.print(

@@ -5,7 +5,7 @@
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import { homeworkWords as words } from '../../i18n/en/homeworkWords.ts';
 import { type GradedClassSubmissions, classResultTotals } from '../../session/homework/batch.ts';
-import { isCountedSubmission, submissionOutcome } from '../../session/homework/duplicates.ts';
+import { isCountedSubmission, type SubmissionMarks, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 
 export const MAX_CELL_LENGTH = 80;
@@ -39,11 +39,17 @@ export function formatPassedTotal({ passed, students, toReview }: Record<'passed
   return `${words.answers.of(passed, students)} ${words.answers.passed}${rest}`;
 }
 
+/** Returns the JSON fields that locate a row if there are several files. */
+export function sourceFields({ source }: SubmissionMarks): object {
+  return source === undefined ? {} : { file: source.file, rowInFile: source.row };
+}
+
 export function formatHomeworkGradesJson({ task, tiedTask, rows }: GradedClassSubmissions): string {
   const answers = rows.map((graded) => {
     const { row, name, verdict, linkNames, same } = graded;
     return {
       row,
+      ...sourceFields(graded),
       name,
       passed: submissionOutcome(graded) === 'passed',
       verdict: verdict.kind,

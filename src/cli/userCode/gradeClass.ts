@@ -8,7 +8,7 @@ import { gradeCodeAnswer, type GradingOptions } from '../../session/homework/cod
 import { isCountedSubmission, isSameStudent, markDuplicateSubmissions, submissionOutcome } from '../../session/homework/duplicates.ts';
 import { type AnsiTextStyles, columnWidth, padToWidth } from '../io/style.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { colorByVerdict, formatPassedTotal, MAX_CELL_LENGTH } from '../reports/homeworkReport.ts';
+import { colorByVerdict, formatPassedTotal, MAX_CELL_LENGTH, sourceFields } from '../reports/homeworkReport.ts';
 
 export type GradeOutputFormat = 'table' | 'csv' | 'json';
 
@@ -71,6 +71,7 @@ function jsonPrinter({ task, tiedTask }: ClassCodeAnswers, conditions: GradingSe
     const note = writeRaftCourseWords.homework.note(each);
     return {
       row,
+      ...sourceFields(each),
       name,
       passed: submissionOutcome(each) === 'passed',
       verdict: verdict.kind,

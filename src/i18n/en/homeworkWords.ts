@@ -6,6 +6,8 @@ import { truncateText } from '../../base/truncateText.ts';
 import { formatWithCommas, formatMsAsSeconds } from '../../base/numberFormat.ts';
 import type { PassesByWaiting } from '../../session/homework/passesByWaiting.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
+import type { AnswerInput } from '../../session/homework/answerFiles.ts';
+import type { UnreadableFileKind } from '../../session/homework/submissions.ts';
 import type { GradedSubmissionRow, UngradableAnswer } from '../../session/homework/batch.ts';
 import {
   type AuthorshipOutcome,
@@ -102,8 +104,19 @@ const verdicts: Readonly<Record<(TaskVerdict | UngradableAnswer)['kind'] | Autho
 
 const columns = { name: 'name', verdict: 'verdict', actions: 'actions', time: 'virtual s', note: 'to look at', row: 'row' };
 
-/** Returns a placeholder for an answer that has no student name. */
-const nameless = (row: number): string => `row ${row}`;
+/** Shortens a file's path from its start, since files differ at the end. */
+const shortPath = (path: string): string => (path.length > 76 ? `…${path.slice(-75)}` : path);
+
+/** Returns the student's name, or else says where the row is from. */
+export function homeworkRowName({ name, row, source }: HomeworkResultRow): string {
+  return name ?? (source === undefined ? `row ${row}` : `${shortPath(source.file)}${source.row > 1 ? `:${source.row}` : ''}`);
+}
+
+const unreadableFiles: Readonly<Record<UnreadableFileKind, { readonly is: string; readonly advice: string }>> = {
+  archive: { is: 'an archive', advice: 'Unpack it, and grade the files in it.' },
+  code: { is: 'source code, not a link to an answer', advice: 'Ask the student for the link that “Hand in” gives.' },
+  document: { is: 'a document whose links can’t be read', advice: 'Save it as text or CSV.' },
+};
 
 /**
  * The verdict shown for a homework answer that was handed in twice, in place of its grade, so that a spreadsheet that counts
@@ -135,8 +148,9 @@ export function describeHomeworkNames({ name, linkNames, hasUnexpectedName, clas
   ];
 }
 
-export function describeUnreadableHomework({ trouble, isCode }: Extract<UngradableAnswer, { kind: 'unreadable' }>): string {
+export function describeUnreadableHomework({ trouble, isCode, fileKind }: Extract<UngradableAnswer, { kind: 'unreadable' }>): string {
   if (trouble !== null) return describeShareLinkError(trouble).replace(/\.$/, '');
+  if (fileKind !== undefined) return `${unreadableFiles[fileKind].is}. ${unreadableFiles[fileKind].advice.slice(0, -1)}`;
   return isCode ? 'an answer to a coding task' : 'not a link to an answer';
 }
 
@@ -145,8 +159,23 @@ export function describeMissingHomework(isTaskLink = false): string {
 }
 
 /** Points to the link that chose the homework task, since a wrong one fails the whole class. */
-export function describeHomeworkTaskRow(taskRow: number | undefined): string | null {
-  return taskRow === undefined ? null : `row ${taskRow} sets the task`;
+export function describeHomeworkTaskSource(source: number | string | undefined): string | null {
+  return source === undefined ? null : `${typeof source === 'number' ? `row ${source}` : shortPath(source)} sets the task`;
+}
+
+/** Names the file of a row that has no readable answer or doesn't count, unless the row is already labelled with it. */
+export function describeHomeworkFile({ name, source, verdict, duplicateOf }: HomeworkResultRow): string | null {
+  const isNotable = duplicateOf !== undefined || verdict.kind === 'unreadable';
+  return source !== undefined && name !== null && isNotable ? `in ${shortPath(source.file)}` : null;
+}
+
+/** Explains why the teacher's text or files have no answer at all. */
+function describeNoAnswers(input: AnswerInput): string {
+  const files = typeof input === 'string' ? [] : input;
+  const { name = '', kind } = files.find((file) => file.kind !== undefined) ?? {};
+  if (kind !== undefined) return `${shortPath(name)} is ${unreadableFiles[kind].is}. ${unreadableFiles[kind].advice}`;
+  const subject = typeof input === 'string' ? 'This text has' : files.length === 1 ? 'This file has' : 'These files have';
+  return `${subject} no link to an answer. Such a link begins with the page’s address and has #v1.a. or #v1.c. in it.`;
 }
 
 /** Lists everything that the teacher should check in one answer. Empty if there is nothing. */
@@ -154,10 +183,11 @@ function note(graded: GradedSubmissionRow): string {
   const { verdict } = graded;
   return [
     describeDuplicateHomework(graded),
-    describeHomeworkTaskRow(graded.taskRow),
+    describeHomeworkTaskSource(graded.taskSource),
     plainText(buildSentenceForKind(verdictNotes, verdict)),
     ...describeHomeworkNames(graded),
     copyNote(graded),
+    describeHomeworkFile(graded),
   ]
     .filter(Boolean)
     .join('; ');
@@ -177,12 +207,12 @@ export const homeworkWords = {
   table: (rows: readonly GradedSubmissionRow[]): (string | number | null)[][] => [
     Object.values(columns),
     ...rows.map((graded) => {
-      const { verdict, name, row } = graded;
+      const { verdict, row } = graded;
       const counted = 'actions' in verdict ? [verdict.actions, Number(formatMsAsSeconds(verdict.ms))] : [null, null];
-      return [name ?? nameless(row), rowVerdict(graded), ...counted, note(graded), row];
+      return [homeworkRowName(graded), rowVerdict(graded), ...counted, note(graded), row];
     }),
   ],
-  nameless,
+  rowName: homeworkRowName,
   time: (ms: VirtualMs) => formatMsAsSeconds(ms),
 
   /** Labels of the form in which the teacher creates a task. */
@@ -239,21 +269,21 @@ export const homeworkWords = {
   answers: {
     title: 'Answers',
     detail:
-      'Paste one link per line, or a table with a column of links. To choose the task, add its link on a line of its own. Otherwise the task with the most answers counts.',
+      'Paste one link per line, or a table with a column of links, or drop files or a folder here. To choose the task, add its link on a line of its own. Otherwise the task with the most answers counts.',
     size: (title: string | null, rows: number, students: number) =>
       `${title === null ? '' : `“${title}”: `}${countWithNoun(rows, 'row')} from ${countWithNoun(students, 'student')}`,
     judged: (size: string, real: string) => `${size}, graded in ${real} s on this device`,
     tie: (title: string, tied: string) =>
       `The task “${truncateText(tied, 60)}” has as many answers as “${truncateText(title, 60)}”, which is used because it comes first.`,
-    chooseTask: 'To choose the task, press “Paste others” and add its link on a line of its own.',
+    chooseTask: 'To choose the task, press “Paste others” and add its link on a line of its own, or in a file named task.txt.',
     chooseTaskByOption: 'To choose the task, add --task with its link.',
     judging: (done: number, of: number) => `Grading ${done} of ${of}`,
     field: 'Links or a table',
     judge: 'Grade answers',
-    file: 'From a file…',
+    file: 'From files…',
     other: 'Paste others',
     save: 'Save as CSV',
-    none: 'This text has no link to an answer. Such a link begins with the page’s address and has #v1.a. or #v1.c. in it.',
+    none: describeNoAnswers,
     nothing: 'Paste something first.',
     passed: 'passed',
     notYet: 'not yet',

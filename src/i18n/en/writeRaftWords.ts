@@ -23,7 +23,9 @@ import { describeSandboxError } from './refusals.ts';
 import {
   describeDuplicateHomework,
   describeHomeworkNames,
-  describeHomeworkTaskRow,
+  describeHomeworkTaskSource,
+  describeHomeworkFile,
+  homeworkRowName,
   describeMissingHomework,
   describeUnreadableHomework,
   BORROWED_HOMEWORK_LABEL,
@@ -151,11 +153,12 @@ function rowNote(row: CodeAnswerRow): string {
   const alike = same && `same code as ${same.as === null ? 'the course’s solution' : truncateText(same.as, 40)}`;
   return [
     describeDuplicateHomework(row),
-    describeHomeworkTaskRow(row.taskRow),
+    describeHomeworkTaskSource(row.taskSource),
     verdictNote(verdict),
     ...untestedNotes(verdict),
     ...describeHomeworkNames(row),
     alike,
+    describeHomeworkFile(row),
   ]
     .filter(Boolean)
     .join('; ');
@@ -163,7 +166,6 @@ function rowNote(row: CodeAnswerRow): string {
 
 const rowVerdict = (row: CodeAnswerRow): string =>
   isCountedSubmission(row) ? rowVerdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
-const rowName = ({ name, row }: CodeAnswerRow): string => name ?? `row ${row}`;
 const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
 const assignmentTitle = (stage: CoursePart): string =>
@@ -328,7 +330,7 @@ export const writeRaftCourseWords = {
     openShort: 'Open code',
     needsFlag: 'These answers are code, and judging them runs it on this machine. To do that, add --run-code.',
     columns,
-    name: rowName,
+    name: homeworkRowName,
     tests: rowTests,
     verdict: rowVerdict,
     /** Every text that `verdict` can return. */
@@ -338,7 +340,7 @@ export const writeRaftCourseWords = {
     table: (rows: readonly CodeAnswerRow[], terms?: GradingSeedAndVersion): string[][] => [
       [columns.name, columns.verdict, columns.tests, columns.note, 'seed', 'version', columns.row],
       ...rows.map((row) => [
-        rowName(row),
+        homeworkRowName(row),
         rowVerdict(row),
         rowTests(row),
         rowNote(row),

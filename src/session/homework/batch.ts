@@ -10,7 +10,8 @@ import { type SubmissionMarks, submissionOutcome, isCountedSubmission, markDupli
 import { gradeRunAnswer, type TaskVerdict, taskIdentityKey } from './gradeRunAnswer.ts';
 import type { HomeworkAnswer, HomeworkTask } from './task.ts';
 import { readAnswerLink, readTaskLink } from './taskLinks.ts';
-import { type FoundSubmissions, type Submission, findSubmissions } from './submissions.ts';
+import type { FoundSubmissions, Submission, UnreadableFileKind } from './submissions.ts';
+import { type AnswerInput, findClassSubmissions } from './answerFiles.ts';
 import { findMatchingAnswers } from './matchingAnswers.ts';
 import { mostCommonTask } from './mostCommonTask.ts';
 
@@ -29,14 +30,19 @@ export interface GradedSubmissionRow extends SubmissionMarks {
   readonly same: { readonly as: string; readonly times: boolean } | null;
   /** True if the similarity in `same` is unlikely to be a coincidence. */
   readonly mayBeCopied: boolean;
-  /** The row whose link chose the task, if this row answers another task. */
-  readonly taskRow?: number;
+  /** The row or the file whose link chose the task, if this row answers another task. */
+  readonly taskSource?: number | string;
 }
 
 /** Why a student's homework submission cannot be graded: it is unreadable or missing. */
 export type UngradableAnswer =
   /** `trouble` is the link's error, or null if the text is not a link to this kind of answer, such as code among runs. */
-  | { readonly kind: 'unreadable'; readonly trouble: ShareLinkErrorReason | null; readonly isCode?: true }
+  | {
+      readonly kind: 'unreadable';
+      readonly trouble: ShareLinkErrorReason | null;
+      readonly isCode?: true;
+      readonly fileKind?: UnreadableFileKind;
+    }
   /** The student's cell in the table is empty, or has a task's link. */
   | { readonly kind: 'missing'; readonly isTaskLink?: true };
 
@@ -53,14 +59,14 @@ export interface GradedClassSubmissions {
 }
 
 /**
- * Grades all homework answers found in `text`, against the task `given` if there is one. Yields its progress before each answer,
+ * Grades all homework answers found in `input`, against the task `given` if there is one. Yields its progress before each answer,
  * so that the caller can pause or cancel.
  */
 export function* gradeClassSubmissions(
-  text: string,
+  input: AnswerInput,
   given: HomeworkTask | null,
 ): Resumable<{ readonly done: number; readonly of: number }, GradedClassSubmissions> {
-  const { submissions, tasks } = findSubmissions(text);
+  const { submissions, tasks } = findClassSubmissions(input);
   const read = submissions.map(parseSubmission);
   const answers = read.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   const linked = given === null ? firstReadableTask(tasks) : null;
@@ -79,7 +85,7 @@ export function* gradeClassSubmissions(
     else rows.push(gradeRow(each, each.answer, assertDefined(task, 'the task of some answer'), answers));
   }
   const explained = (task === null ? rows : markSimilarAnswers(rows, task)).map((row) =>
-    linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskRow: linked.row } : row,
+    linked !== null && row.verdict.kind === 'otherTask' ? { ...row, taskSource: linked.source } : row,
   );
   return { task, tiedTask, rows: markDuplicateSubmissions(explained) };
 }
@@ -111,10 +117,11 @@ const MIN_ACTIONS_FOR_COPY = 3;
 type ParsedRow = Omit<GradedSubmissionRow, 'verdict' | 'answer' | keyof Similarity> &
   ({ readonly answer: HomeworkAnswer } | { readonly answer: null; readonly verdict: UngradableAnswer });
 
-function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn }: Submission): ParsedRow {
-  const unread = { row, name, link, linkNames: null, answer: null, ...(lacksNameColumn && { lacksNameColumn }) };
+function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn, source, fileKind }: Submission): ParsedRow {
+  const unread = { row, name, link, linkNames: null, answer: null, ...(lacksNameColumn && { lacksNameColumn }), ...(source && { source }) };
   if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
-  if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
+  if (link === null)
+    return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null, ...(fileKind && { fileKind }) } };
   try {
     // Code ends up here if most answers are runs, or if all links to code are damaged. Unpacking it names the damage.
     if (detectShareLinkKind(link) === 'c')
@@ -139,10 +146,10 @@ function gradeRow(
   return { ...row, verdict, ...NOT_SIMILAR };
 }
 
-function firstReadableTask(links: FoundSubmissions['tasks']): { readonly row: number; readonly task: HomeworkTask } | null {
-  for (const { row, link } of links) {
+function firstReadableTask(links: FoundSubmissions['tasks']): { readonly source: number | string; readonly task: HomeworkTask } | null {
+  for (const { row, link, file } of links) {
     try {
-      return { row, task: readTaskLink(link) };
+      return { source: file ?? row, task: readTaskLink(link) };
     } catch (error) {
       if (!(error instanceof LinkError)) throw error;
     }

@@ -4,7 +4,8 @@ import { stripCommentsAndSpace } from '../../grader/course/declarations.ts';
 import { detectShareLinkKind } from '../links/link.ts';
 import { LinkError } from '../links/linkContents.ts';
 import type { UngradableAnswer } from './batch.ts';
-import { findSubmissions, type Submission } from './submissions.ts';
+import { type AnswerInput, findClassSubmissions } from './answerFiles.ts';
+import type { Submission } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
 import { type CodeGrade, type GradingSeedAndVersion, INCONCLUSIVE_GRADES } from './codeGrade.ts';
 import { type CodeAnswer, type CodeTask, readCodeAnswerLink, readCodeTaskLink } from './codeHomework.ts';
@@ -33,8 +34,8 @@ export interface CodeAnswerRow extends SubmissionMarks {
    * course's solution.
    */
   readonly same: { readonly as: string | null } | null;
-  /** The row whose link chose the task, if this row answers another task. */
-  readonly taskRow?: number;
+  /** The row or the file whose link chose the task, if this row answers another task. */
+  readonly taskSource?: number | string;
 }
 
 /** The answers of a class to one coding task. */
@@ -48,15 +49,15 @@ export interface ClassCodeAnswers {
 }
 
 /**
- * Parses the students' code submissions in `text` into ungraded table rows. The homework task is the given one, else one linked
+ * Parses the students' code submissions in `input` into ungraded table rows. The homework task is the given one, else one linked
  * in the text, else the one that most submissions refer to. Null if the text is not about a coding task.
  */
-export function parseClassCodeAnswers(text: string, given: CodeTask | null): ClassCodeAnswers | null {
-  const { submissions, tasks } = findSubmissions(text);
+export function parseClassCodeAnswers(input: AnswerInput, given: CodeTask | null): ClassCodeAnswers | null {
+  const { submissions, tasks } = findClassSubmissions(input);
   const isCode = (link: string | null): boolean => link !== null && detectShareLinkKind(link) === 'c';
-  const [linked] = (given === null ? tasks : []).flatMap(({ row, link }) =>
+  const [linked] = (given === null ? tasks : []).flatMap(({ row, link, file }) =>
     catchLinkError(
-      () => [{ row, task: readCodeTaskLink(link) }],
+      () => [{ source: file ?? row, task: readCodeTaskLink(link) }],
       () => [],
     ),
   );
@@ -75,7 +76,7 @@ export function parseClassCodeAnswers(text: string, given: CodeTask | null): Cla
   const compared = (row: CodeAnswerRow): CodeAnswerRow => {
     const { answer } = row;
     if (answer !== null && !isOfTask(answer))
-      return { ...row, verdict: { kind: 'otherTask', title: answer.task.title }, ...(linked && { taskRow: linked.row }) };
+      return { ...row, verdict: { kind: 'otherTask', title: answer.task.title }, ...(linked && { taskSource: linked.source }) };
     if (bareCode.get(row) === solution) return { ...row, same: { as: null } };
     const match = matches.get(row);
     return match === undefined ? row : { ...row, same: { as: match.name } };
@@ -103,10 +104,20 @@ export function classCodeResultTotals(rows: readonly CodeAnswerRow[]): Record<Co
   };
 }
 
-function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn }: Submission): CodeAnswerRow {
-  const unread = { row, name, link, answer: null, linkNames: null, same: null, ...(lacksNameColumn && { lacksNameColumn }) };
+function parseSubmission({ row, name, link, empty, isTaskLink, lacksNameColumn, source, fileKind }: Submission): CodeAnswerRow {
+  const unread = {
+    row,
+    name,
+    link,
+    answer: null,
+    linkNames: null,
+    same: null,
+    ...(lacksNameColumn && { lacksNameColumn }),
+    ...(source && { source }),
+  };
   if (isTaskLink) return { ...unread, verdict: { kind: 'missing', isTaskLink } };
-  if (link === null) return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null } };
+  if (link === null)
+    return { ...unread, verdict: empty ? { kind: 'missing' } : { kind: 'unreadable', trouble: null, ...(fileKind && { fileKind }) } };
   if (detectShareLinkKind(link) !== 'c') return { ...unread, verdict: { kind: 'otherTask', title: null } };
   return catchLinkError<CodeAnswerRow>(
     () => {

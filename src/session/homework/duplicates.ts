@@ -4,6 +4,7 @@
  */
 import { findLinkAuthors, findNamedClassmates, findUnexpectedNames, type NamedSubmission, studentKeyOf } from './authorship.ts';
 import { INCONCLUSIVE_GRADES } from './codeGrade.ts';
+import type { SubmissionSource } from './submissions.ts';
 import { normalizeStudentName } from './taskStart.ts';
 
 /**
@@ -17,7 +18,7 @@ export interface HomeworkResultRow extends NamedSubmission, SubmissionMarks {
 }
 
 /**
- * What a row says about who handed it in. `markDuplicateSubmissions` adds all but `lacksNameColumn`. That depends on the grades, so rows
+ * What a row says about who handed it in. `markDuplicateSubmissions` adds all but `lacksNameColumn` and `source`. That depends on the grades, so rows
  * with code get it when they are displayed.
  */
 export interface SubmissionMarks {
@@ -31,6 +32,8 @@ export interface SubmissionMarks {
   readonly classmateRow?: number;
   /** Set if the name is the link's, because no column of names was recognised in the table. */
   readonly lacksNameColumn?: boolean;
+  /** Set if the row is from one of several files. */
+  readonly source?: SubmissionSource;
   /** Set if the teacher should check the name in the link. */
   readonly hasUnexpectedName?: true;
 }

@@ -64,7 +64,8 @@ function containsName(full: string, part: string): boolean {
   return fullWords.length > partWords.length && partWords.every((word) => fullWords.includes(word));
 }
 
-function distinguishNamesakes(students: readonly { readonly name: string; readonly account: string }[]): (string | null)[] {
+/** Returns the students' names, or null for a blank one. Students of the same name get their account appended. */
+export function distinguishNamesakes(students: readonly { readonly name: string; readonly account: string }[]): (string | null)[] {
   const accountsByName = new Map<string, Set<string>>();
   for (const { name, account } of students) {
     const key = normalizeStudentName(name);

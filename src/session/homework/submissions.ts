@@ -17,12 +17,24 @@ export interface Submission {
   readonly isTaskLink?: true;
   /** Set if the row is part of a table in which no column of names was recognised. */
   readonly lacksNameColumn?: boolean;
+  /** Set if the submission is in one of several files. `row` then counts across all of them. */
+  readonly source?: SubmissionSource;
+  /** Set if the submission is a file of a kind that has no readable link. */
+  readonly fileKind?: UnreadableFileKind;
+}
+
+export type UnreadableFileKind = 'archive' | 'code' | 'document';
+
+/** A file's name, and a line or row number in that file. */
+export interface SubmissionSource {
+  readonly file: string;
+  readonly row: number;
 }
 
 export interface FoundSubmissions {
   readonly submissions: readonly Submission[];
   /** The task links that the teacher added to choose the task. Those that students sent are left out. */
-  readonly tasks: readonly { readonly row: number; readonly link: string }[];
+  readonly tasks: readonly { readonly row: number; readonly link: string; readonly file?: string }[];
 }
 
 /** Marks a row or a column as the place of the teacher's task link. */

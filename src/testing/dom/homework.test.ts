@@ -5,6 +5,7 @@ import { answerUrl, makeAnswer, makeTask } from '../../session/homework/class.te
 import { writeCodeAnswerLink } from '../../session/homework/codeHomework.ts';
 import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
+import { navigateToFiles } from '../../ui/app/routes/navigateToFiles.ts';
 import * as files from '../../ui/state/files.ts';
 import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
 import { clickIn, replaceText, user } from './support/input.ts';
@@ -127,4 +128,28 @@ it('warns if two tasks have equally many answers', async () => {
   const task = await makeTask();
   await paste(answerUrl(await makeAnswer(task, 'Ann')), answerUrl(await makeAnswer({ ...task, title: 'Other' }, 'Ben')));
   expect(answersPart().textContent).toContain('“Other” has as many answers as “Another leader”');
+});
+
+const zip = () => new File(['PK\u0003\u0004'], 'all.zip');
+
+it('grades several chosen files, and says what to do with an archive', async () => {
+  await openPage();
+  await openForm();
+  const choose = vi.spyOn(files, 'chooseFiles').mockImplementation((take) => take([zip()]));
+  await clickIn(answersPart(), 'From files…');
+  expect((await within(answersPart()).findByRole('alert')).textContent).toMatch(/^all\.zip is an archive.* [Uu]npack it/);
+  choose.mockImplementation((take) => take([new File([codeLink('Ann')], 'a.txt'), new File([codeLink('Ben')], 'b.txt'), zip()]));
+  await clickIn(answersPart(), 'From files…');
+  await screen.findByText('Paste others');
+  expect(textsIn(answersPart(), 'tbody th')).toEqual(['Ann', 'Ben', 'all.zip']);
+});
+
+it('grades all dropped files, and takes an archive dropped on the homework page for answers', async () => {
+  const { page } = await openPage();
+  await settleAfter(navigateToFiles(page, [new File([], 'a.txt'), new File([codeLink('Ben')], 'b.txt')], []));
+  await screen.findByText('Paste others');
+  expect(textsIn(answersPart(), 'tbody th')).toEqual(['a.txt', 'Ben']);
+  await user.click(screen.getByText('Paste others'));
+  await settleAfter(navigateToFiles(page, [zip()], []));
+  expect((await within(answersPart()).findByRole('alert')).textContent).toMatch(/^all\.zip is an archive/);
 });

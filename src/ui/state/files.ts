@@ -10,10 +10,10 @@ import { useCluster, usePage } from './PageProvider.tsx';
  * Opens the file picker and passes the chosen files to `take`, which isn't called if the user cancels. Browsers allow this only
  * during a click or key press.
  */
-export function chooseFiles(take: (files: readonly File[]) => void, multiple = true): void {
+export function chooseFiles(take: (files: readonly File[]) => void): void {
   const input = document.createElement('input');
   input.type = 'file';
-  input.multiple = multiple;
+  input.multiple = true;
   input.addEventListener('change', () => take([...(input.files ?? [])]));
   input.click();
 }

@@ -5,6 +5,7 @@
 import type { PageController } from '../../../session/contract/page.ts';
 import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { separateLabReport } from '../../../session/importedLogs/lab/labFiles.ts';
+import { mayHaveLinks, readAnswerFile } from '../../../session/homework/readAnswerFile.ts';
 import { findSubmissions } from '../../../session/homework/submissions.ts';
 import { isPng, extractRunFromImage } from '../../../session/links/runInImage.ts';
 import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
@@ -12,10 +13,10 @@ import { openRunWithView } from '../../../session/page/savedView.ts';
 import { openUrlHash } from './routes.ts';
 import { importedLogsStore } from '../../state/importedLogs/importedLogsStore.ts';
 import { importLogFiles, prepareLogImport } from '../../state/importedLogs/importLogFiles.ts';
-import { gradePastedAnswers } from '../../state/homework/openHomework.ts';
+import { gradeAnswerFiles } from '../../state/homework/openHomework.ts';
 import { loadWords } from '../../state/language.tsx';
 import { downloadEditor } from '../../state/lazyModes.ts';
-import { showOverlayPage } from '../../state/mode.ts';
+import { screenStore, showOverlayPage } from '../../state/mode.ts';
 
 export { listDroppedFiles } from '../../state/importedLogs/importLogFiles.ts';
 export { readFileText };
@@ -24,8 +25,8 @@ export { readFileText };
 export type FileOpener = (isCurrent: () => boolean) => unknown;
 
 /**
- * Recognises a single code file; or the first file if it is an image, a saved run, an experiment or homework answers; or else all
- * files as logs. `name` is the first file's name, for messages.
+ * Recognises a single code file; or the first file if it is an image, a saved run or an experiment; or else all files as homework
+ * answers or as logs. `name` is the first file's name, for messages.
  */
 export async function findNonScenarioOpener(page: PageController, files: readonly File[], name: string): Promise<FileOpener | null> {
   const [first] = files;
@@ -36,7 +37,7 @@ export async function findNonScenarioOpener(page: PageController, files: readonl
     (await imageOpener(page, first)) ??
     (await savedRunOpener(page, first, name)) ??
     (await experimentOpener(page, first, name)) ??
-    (await answersOpener(first)) ??
+    (await answersOpener(page, files)) ??
     (await logsOpener(page, files)) ??
     labReportOpener(page, files)
   );
@@ -82,16 +83,23 @@ async function isImage(file: File): Promise<boolean> {
 /** Number of bytes searched for the first answer. */
 const ANSWERS_SNIFF_BYTES = 100_000;
 
-/** Homework answers come as a file exported from a course management system or a spreadsheet. */
-async function answersOpener(file: File): Promise<FileOpener | null> {
-  const head = await readFileText(file.slice(0, ANSWERS_SNIFF_BYTES));
-  // Try a cheap pattern first, because log files are long and rarely contain a link.
-  if (!/(#|%23)v\d/i.test(head) || findSubmissions(head).submissions.every(({ link }) => link === null)) return null;
-  const text = await readFileText(file);
-  return () => {
-    showOverlayPage('homework');
-    void gradePastedAnswers(text);
-  };
+/** Number of files searched for the first answer. Some students' files have none, and a folder of logs may have thousands. */
+const ANSWERS_SNIFF_FILES = 20;
+
+/** Homework answers come as files exported from a course management system or a spreadsheet. */
+async function answersOpener(page: PageController, files: readonly File[]): Promise<FileOpener | null> {
+  for (const file of files.slice(0, ANSWERS_SNIFF_FILES)) {
+    const { text, kind } = readAnswerFile(file.name, new Uint8Array(await file.slice(0, ANSWERS_SNIFF_BYTES).arrayBuffer()));
+    // On other pages, an archive is taken for logs.
+    const isDownload = kind !== undefined && screenStore.getState() === 'homework';
+    // Try a cheap pattern first, because log files are long and rarely contain a link.
+    if (!isDownload && (!mayHaveLinks(text) || findSubmissions(text).submissions.every(({ link }) => link === null))) continue;
+    return () => {
+      showOverlayPage('homework');
+      void gradeAnswerFiles(page, files);
+    };
+  }
+  return null;
 }
 
 /** Size in bytes above which a file can't be an experiment. */

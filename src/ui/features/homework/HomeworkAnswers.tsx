@@ -3,14 +3,14 @@
 import { Check } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { type GradedClassSubmissions, type GradedSubmissionRow, classResultTotals } from '../../../session/homework/batch.ts';
+import { serializeAnswers } from '../../../session/homework/savedAnswers.ts';
 import { formatCsv } from '../../../session/homework/submissions.ts';
 import { isCountedSubmission, submissionOutcome } from '../../../session/homework/duplicates.ts';
 import { Button } from '../../components/Button.tsx';
 import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
-import { readFileText } from '../../../session/importedLogs/decodeBytes.ts';
 import { downloadTextFile, chooseFiles } from '../../state/files.ts';
 import {
-  pastedAnswersStore,
+  gradeAnswerFiles,
   gradePastedAnswers,
   openHomeworkAnswer,
   clearSavedAnswers,
@@ -80,7 +80,7 @@ function Row({ judged }: { judged: GradedSubmissionRow }) {
   const words = useHomeworkWords();
   const { verdict, answer, link, row } = judged;
   const kind = submissionOutcome(judged);
-  const name = judged.name ?? words.nameless(row);
+  const name = words.rowName(judged);
   const note = words.note(judged);
   const open = (): void => {
     if (link !== null) void navigate(page, async () => (await openHomeworkAnswer(page, link)) && revealOpenedRun());
@@ -151,12 +151,11 @@ function SaveButton({ batch }: { batch: GradedClassSubmissions }) {
 /** Renders the form for pasting answers. `isNone` is true if the last paste contained no answer. */
 function PasteAnswersForm({ isNone }: { isNone: boolean }) {
   const { answers: words } = useHomeworkWords();
-  const [text, setText] = useState(() => pastedAnswersStore.getState().text);
+  const page = usePage();
+  const { input } = usePastedAnswers();
+  const [text, setText] = useState(typeof input === 'string' ? input : '');
   const id = useId();
-  const open = (): void =>
-    chooseFiles(([file]) => {
-      if (file !== undefined) void readFileText(file).then((text) => gradePastedAnswers(text));
-    }, false);
+  const open = (): void => chooseFiles((files) => void gradeAnswerFiles(page, files));
   return (
     <form
       className={styles.paste}
@@ -167,7 +166,7 @@ function PasteAnswersForm({ isNone }: { isNone: boolean }) {
     >
       <label htmlFor={id}>{words.field}</label>
       <textarea id={id} rows={10} {...VERBATIM_INPUT} value={text} onChange={({ target }) => setText(target.value)} />
-      {isNone && <p role="alert">{words.none}</p>}
+      {isNone && <p role="alert">{words.none(input)}</p>}
       <div className={styles.buttons}>
         <Button onClick={open}>{words.file}</Button>
         <Button type="submit" disabledReason={text.trim() === '' ? words.nothing : null}>
@@ -182,14 +181,16 @@ const CodeAnswers = lazyComponent(async () => (await import('./CodeHomework.tsx'
 
 /** Renders the field for the students' answers, or the table of their results. */
 export function HomeworkAnswers() {
-  const { codeBatch, text } = usePastedAnswers();
+  const { codeBatch, input } = usePastedAnswers();
   const hasForm = useTaskDraft() !== null;
   const root = useRef<HTMLDivElement>(null);
   // On a phone the form is above the answers, so scroll again once it has appeared.
   useEffect(() => void goToPagePart(root.current?.parentElement ?? null, requestedPagePart()), [hasForm]);
   return (
     <div ref={root} data-part="answers">
-      <LazyBoundary>{codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={text} batch={codeBatch} />}</LazyBoundary>
+      <LazyBoundary>
+        {codeBatch === null ? <SubmittedAnswers /> : <CodeAnswers key={serializeAnswers(input)} batch={codeBatch} />}
+      </LazyBoundary>
     </div>
   );
 }

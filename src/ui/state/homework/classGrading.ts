@@ -3,6 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { ClassCodeAnswers, CodeAnswerRow } from '../../../session/homework/codeBatch.ts';
 import type { GradingSeedAndVersion } from '../../../session/homework/codeGrade.ts';
 import { gradeCodeAnswer } from '../../../session/homework/codeGrading.ts';
+import { serializeAnswers } from '../../../session/homework/savedAnswers.ts';
 import { saveGrades, applySeedAndVersion } from '../../../session/homework/savedGrades.ts';
 import { trustCode } from '../../../session/page/code/consent.ts';
 import { startSandboxThread } from '../../../session/sandbox/sandboxThread.ts';
@@ -29,7 +30,7 @@ export async function gradeCodeAnswers(given: ClassCodeAnswers, terms: GradingSe
   const open = batch.rows.filter((row) =>
     only === undefined ? row.verdict.kind === 'notRun' : row.row === only.row && row.link === only.link,
   );
-  const hasText = answersStorage.text.write(pastedAnswersStore.getState().text);
+  const hasText = answersStorage.text.write(serializeAnswers(pastedAnswersStore.getState().input));
   const save = (next: CodeAnswerRow | null): void =>
     gradeSaveStatusStore.setState({ isSaved: saveGrades(answersStorage.grades, batch, next) && hasText });
   // If the page is closed normally, record that no answer is running, so that it isn't mistaken for a crash.

@@ -6,6 +6,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { SavedRun } from '../../../session/contract/engineProtocol.ts';
 import type { PageController } from '../../../session/contract/page.ts';
+import type { AnswerFile, AnswerInput } from '../../../session/homework/answerFiles.ts';
+import { readAnswerFile } from '../../../session/homework/readAnswerFile.ts';
 import { type GradedClassSubmissions, gradeClassSubmissions } from '../../../session/homework/batch.ts';
 import {
   startingRunForStudent,
@@ -15,6 +17,7 @@ import {
   type HomeworkStartingRun,
 } from '../../../session/homework/taskStart.ts';
 import type { ClassCodeAnswers } from '../../../session/homework/codeBatch.ts';
+import { parseSavedAnswers, serializeAnswers } from '../../../session/homework/savedAnswers.ts';
 import { gradeRunAnswer } from '../../../session/homework/gradeRunAnswer.ts';
 import {
   type StudentActionKind,
@@ -26,6 +29,7 @@ import {
 import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
+import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
 import { createLocalStorageItem } from '../../../session/page/storage/deviceStorage.ts';
 import type { HomeworkWords } from '../../../i18n/catalogue.ts';
 import { runLinkContentsOf } from '../address/shareLinks.ts';
@@ -92,8 +96,7 @@ export function pageUrlWithHash(hash: string): string {
 
 /** The homework answers that the teacher most recently pasted and graded. They are kept while the teacher views one of them. */
 export interface PastedStudentAnswers {
-  /** The pasted text. */
-  readonly text: string;
+  readonly input: AnswerInput;
   /** The grades. Null if nothing has been graded yet, or new answers are being pasted. */
   readonly batch: GradedClassSubmissions | null;
   /** Replaces `batch` if the answers are code. */
@@ -108,7 +111,7 @@ export interface PastedStudentAnswers {
 const TIME_SLICE_MS = 30;
 
 export const pastedAnswersStore = createStore<PastedStudentAnswers>(() => ({
-  text: '',
+  input: '',
   batch: null,
   codeBatch: null,
   tookMs: 0,
@@ -127,13 +130,13 @@ export function usePastedAnswers(): PastedStudentAnswers {
  */
 export const answersStorage = { text: createLocalStorageItem('codeAnswers'), grades: createLocalStorageItem('codeGrades') };
 
-async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
-  if (!/v\d+\.[wc]\./.test(text)) return null;
+async function readCodeAnswers(input: AnswerInput): Promise<ClassCodeAnswers | null> {
+  if (!/v\d+\.[wc]\./.test(serializeAnswers(input))) return null;
   const [{ parseClassCodeAnswers }, { withSavedGrades }] = await Promise.all([
     import('../../../session/homework/codeBatch.ts'),
     import('../../../session/homework/savedGrades.ts'),
   ]);
-  const batch = parseClassCodeAnswers(text, null);
+  const batch = parseClassCodeAnswers(input, null);
   return batch && withSavedGrades(answersStorage.grades, batch);
 }
 
@@ -142,10 +145,11 @@ async function readCodeAnswers(text: string): Promise<ClassCodeAnswers | null> {
  * submissions. It runs no code.
  */
 async function restoreSavedAnswers(): Promise<void> {
-  const text = answersStorage.text.read() ?? '';
-  if (text === '' || pastedAnswersStore.getState().text !== '') return;
-  const codeBatch = await readCodeAnswers(text);
-  if (pastedAnswersStore.getState().text === '') await showAnswers(text, codeBatch);
+  if (pastedAnswersStore.getState().input !== '') return;
+  const input = parseSavedAnswers(answersStorage.text.read() ?? '');
+  if (input === '') return;
+  const codeBatch = await readCodeAnswers(input);
+  if (pastedAnswersStore.getState().input === '') await showAnswers(input, codeBatch);
 }
 
 /** Returns the teacher's grading page to its form, and deletes the class's homework answers and grades from this device. */
@@ -159,22 +163,35 @@ export function clearSavedAnswers(): void {
  * Grades the students' homework answers that the teacher has pasted, against the task found in the text. Answers that consist
  * of code are only listed here; `gradeCodeAnswers` runs them.
  */
-export async function gradePastedAnswers(text: string): Promise<void> {
-  await showAnswers(text, await readCodeAnswers(text));
+export async function gradePastedAnswers(input: AnswerInput): Promise<void> {
+  await showAnswers(input, await readCodeAnswers(input));
 }
 
-async function showAnswers(text: string, codeBatch: ClassCodeAnswers | null): Promise<void> {
-  pastedAnswersStore.setState({ text, batch: null, codeBatch, progress: null });
+/** Reads the files that the teacher has chosen or dropped, and grades them like pasted answers. */
+export async function gradeAnswerFiles(page: PageController, files: readonly File[]): Promise<void> {
+  const input: AnswerFile[] = [];
+  for (const file of files) {
+    try {
+      input.push(readAnswerFile(file.name, new Uint8Array(await file.arrayBuffer())));
+    } catch (error) {
+      return page.notify('bad', { kind: 'fileNotOpened', name: file.name, reason: errorToFailure(error) });
+    }
+  }
+  if (input.length > 0) await gradePastedAnswers(input);
+}
+
+async function showAnswers(input: AnswerInput, codeBatch: ClassCodeAnswers | null): Promise<void> {
+  pastedAnswersStore.setState({ input, batch: null, codeBatch, progress: null });
   if (codeBatch !== null) return;
   const began = performance.now();
-  const grading = gradeClassSubmissions(text, null);
+  const grading = gradeClassSubmissions(input, null);
   let turn = began;
   pastedAnswersStore.setState({ progress: { done: 0, of: 0 } });
   // A dropped file may replace the answers in the meantime.
-  while (pastedAnswersStore.getState().text === text) {
+  while (pastedAnswersStore.getState().input === input) {
     const next = grading.next();
     if (next.done === true) {
-      if (next.value.rows.length > 0) answersStorage.text.write(text);
+      if (next.value.rows.length > 0) answersStorage.text.write(serializeAnswers(input));
       pastedAnswersStore.setState({ batch: next.value, tookMs: performance.now() - began, progress: null });
       return;
     }
