@@ -93,6 +93,21 @@ describe('@raft lines', () => {
     expect(report(text)).toContain('No node led for 0.31 s');
   });
 
+  it('name the test that has the violation', () => {
+    const test = (name: string, commit: number) => `@raft {"test": "${name}"}\n${lines({ commit: 1 }, { commit })}`;
+    expect(report(test('One', 2) + test('Two', 0) + test('Three', 2))).toMatch(
+      /✗ Monotone commit is violated in Two: .*print "start": true\.$/,
+    );
+  });
+
+  it('don’t show a vote that a node loads as a candidacy', () => {
+    const state = { n: 'C', role: 'follower', term: 1, vote: 'C' };
+    const restart = lines({ t: 100, start: true, ...state }, { t: 200, ...state });
+    const text = report(scriptedLog('A stop; B candidate 2') + restart + lines({ t: 400, n: 'B', role: 'candidate', term: 3 }));
+    expect(text).toContain('B asked for votes');
+    expect(text).not.toMatch(/C asked for votes|C voted/);
+  });
+
   it('show a leader that wins an earlier term after every node has lost its data', () => {
     const text = report(
       scriptedLog('B leader 2; A follower 2; A stop; B stop; wait; A start; B start; A follower 0; B follower 0; A leader 1'),

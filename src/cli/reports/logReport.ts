@@ -13,6 +13,7 @@ import { type LogCheckVerdict, logLinesProvingViolation } from '../../importers/
 import {
   firstLogViolation,
   assumesInitialValue,
+  clusterTitleOfViolation,
   mainDoubt,
   linesToInspect,
   mayHaveLostEntries,
@@ -142,6 +143,7 @@ export function buildLogCheckJson(trace: ImportedTrace, verdicts: readonly LogCh
         ? {
             violations: verdict.found.map((found) => ({
               says: logImporterWords.violation(trace, found),
+              ...(trace.clusters.length > 1 && { cluster: clusterTitleOfViolation(trace, found) }),
               lines: logLinesProvingViolation(trace, found).map((line) => logImporterWords.place(trace, line)),
             })),
           }

@@ -16,6 +16,7 @@ import type {
 } from '../../importers/checks/checkVerdict.ts';
 import {
   assumesInitialValue,
+  clusterTitleOfViolation,
   firstLogViolation,
   mainDoubt,
   mayHoldSeveralRuns,
@@ -300,7 +301,7 @@ const DATA_LOSS_CHECKS: ReadonlySet<LogCheckId> = new Set(['leaderCompleteness',
 /** Answers the question "Was any data lost?" in one sentence. */
 function lostEntries(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): string {
   if (firstLogViolation(verdicts) !== null && mayHoldSeveralRuns(trace))
-    return 'Nodes go back to term 0, so they have lost their data. If these files hold several runs, check them apart, or begin each with @raft {"test": "NAME"}.';
+    return 'Nodes go back to term 0, so they have lost saved state. If these files hold several runs, check them apart, or begin each with @raft {"test": "NAME"}.';
   const rules = verdicts.filter(({ check }) => DATA_LOSS_CHECKS.has(check));
   if (rules.some(({ result }) => result === 'violated')) return 'These lines show that a node lost, or led without, a committed entry.';
   const held = rules.filter(({ result }) => result === 'holds');
@@ -341,7 +342,7 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   );
   if (main !== null) {
     const sentence = (check: LogCheckId, found: LogViolation): string =>
-      `${violationHeading(check)}: ${describeLogViolation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
+      `${violationHeading(check)}${inCluster(trace, found)}: ${describeLogViolation(trace, found)}${found.kind === 'notLinearizable' ? ` (${answerPlace(trace, found.history)})` : ''}`;
     const others = verdicts.flatMap((each) =>
       each.result === 'violated' && each.check !== main.check ? each.found.slice(0, 1).map((found) => sentence(each.check, found)) : [],
     );
@@ -387,6 +388,11 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
       held.map(({ initial }) => describeAssumptions(initial)).join('') +
       (doubt === undefined ? '' : ` ${doubtHeading(doubt)}.`),
   ];
+}
+
+function inCluster(trace: ImportedTrace, found: LogViolation): string {
+  const title = clusterTitleOfViolation(trace, found);
+  return title === null ? '' : ` in ${loggedName(title)}`;
 }
 
 const MAX_LISTED_OPERATIONS = 12;

@@ -24,8 +24,12 @@ export function describeLogViolation(trace: ImportedTrace, found: LogViolation):
       return `${called(found.voter)} votes for ${called(found.candidates[0])} (${at(found.events[0])}) and for ${called(found.candidates[1])} (${at(found.events[1])}) in term ${found.term}.`;
     case 'termFell':
       return `${label(found.lane)} goes from term ${found.from} (${at(found.events[0])}) back to term ${found.to} (${at(found.events[1])}).`;
-    case 'commitFell':
-      return `The commit index of ${label(found.lane)} goes from ${found.from} (${at(found.events[0])}) back to ${found.to} (${at(found.events[1])}).`;
+    case 'commitFell': {
+      const isProgram = trace.files[trace.events.get(found.events[1])?.file ?? -1]?.format === 'raftLine';
+      const hint =
+        isProgram && trace.lanes.every(({ lives }) => lives.length === 1) ? ' If it restarted in between, print "start": true.' : '';
+      return `The commit index of ${label(found.lane)} goes from ${found.from} (${at(found.events[0])}) back to ${found.to} (${at(found.events[1])}).${hint}`;
+    }
     case 'commitBeyondLog':
       return `${label(found.lane)} has committed up to ${found.commit}, but its log ends at ${found.last} (${at(found.events[0])}).`;
     case 'noSend': {

@@ -121,7 +121,7 @@ const statements: Readonly<Record<Exclude<LeaderLossStatementKind, StatedReason 
   gaveUp: ({ who }) => `${who} stopped leading.`,
   voteRefused: ({ who, whom, reason }) =>
     reason === undefined
-      ? `${whom} said no. A node does that if it has a leader, a newer log, or has voted already.`
+      ? `${whom} said no. A node does that if it has a leader, a later term or a newer log, or has voted already.`
       : refusals[reason](whom, who),
   elected: ({ who, term }) => `${who} became the leader${term}.`,
   ledOn: ({ who, term }) => `${who} went on leading${term}, without an election.`,

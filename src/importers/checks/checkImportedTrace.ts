@@ -22,6 +22,7 @@ import { NodeLogTracker } from './nodeLogs.ts';
 import { SendCoverage } from './sendCoverage.ts';
 import { TermZeroRestarts } from './termZeroRestarts.ts';
 import type { TraceStateCheckResult } from './traceStates.ts';
+import { VoteReader } from './voteReader.ts';
 import { type ReportedVote, VoteRegistry } from './voteRegistry.ts';
 
 /** The number of events between two yields. */
@@ -98,6 +99,7 @@ class EventChecker {
   readonly #lastTerms = new Map<number, ImportedEvent>();
   /** By lane and term: true if the node learned of the term from a message, and false if it was a candidate in it. */
   readonly #learnedTerms = new Map<string, boolean>();
+  readonly #voteReader: VoteReader;
   readonly #votes = new VoteRegistry();
   /** The clusters in which some line has named a leader. */
   readonly #clustersWithLeader = new Set<number>();
@@ -122,6 +124,7 @@ class EventChecker {
 
   constructor(trace: ImportedTrace) {
     this.#trace = trace;
+    this.#voteReader = new VoteReader(trace);
     this.#termResets = new Map(trace.termResets.map((reset) => [reset.at, reset]));
     this.#clustersWithReset = new Set(trace.termResets.map(({ lane }) => trace.lanes[lane]?.cluster));
     for (const event of trace.events) {
@@ -195,7 +198,7 @@ class EventChecker {
     this.#termZeroRestarts.add(event);
     if (typeof event.reported.term === 'number') lane.awaitsTerm = false;
     this.#checkElectionSafety(event, lane, cluster, at);
-    this.#checkVotes(event, lane, cluster, at);
+    for (const vote of this.#voteReader.read(event, at, lane.node, lane.life)) this.#checkVote(cluster, vote);
     this.#checkMonotonicity(event, lane, at);
     this.#trackDurableTerms(event, lane, cluster, at);
     this.#checkReceiveHasSend(event, cluster, at);
@@ -282,30 +285,8 @@ class EventChecker {
       });
   }
 
-  /** Checks that a node votes once per term, using its own lines and those of the candidates that received its vote (paper §5.2). */
-  #checkVotes({ reported, lane, sends, receives, file }: ImportedEvent, { node, life }: CheckedLane, cluster: number, at: number): void {
-    const voter = this.#trace.lanes[lane]?.node ?? '';
-    if (typeof reported.vote === 'string' && node.term !== null)
-      this.#addVote(cluster, { voter, term: node.term, candidate: reported.vote, life, at });
-    for (const sent of this.#trace.files[file]?.format === 'raftLine' ? sends : []) {
-      const { type, granted, term, to } = this.#trace.messages[sent] ?? {};
-      // Some programs put their previous term into the reply, which then says nothing about the term of the vote.
-      if (
-        type === 'RequestVoteReply' &&
-        granted === true &&
-        typeof term === 'number' &&
-        term === node.term &&
-        to !== undefined &&
-        to !== node.vote
-      )
-        this.#addVote(cluster, { voter, term, candidate: to, life, at });
-    }
-    const message = receives === null ? undefined : this.#trace.messages[receives];
-    if (message?.type !== 'RequestVoteReply' || message.granted !== true || message.term === null) return;
-    this.#addVote(cluster, { voter: message.from, term: message.term, candidate: message.to, life: null, at });
-  }
-
-  #addVote(cluster: number, vote: ReportedVote): void {
+  /** Checks that a node votes once per term (paper §5.2). */
+  #checkVote(cluster: number, vote: ReportedVote): void {
     const { voter, term } = vote;
     const key = `${cluster} ${this.#generations[cluster] ?? 0} ${term} ${voter}`;
     if (this.#votes.isNew(key)) this.#oneVote.asked += 1;

@@ -178,3 +178,9 @@ export function linesToInspect(trace: ImportedTrace, verdict: LogCheckVerdict): 
   if (verdict.result !== 'unasked') return [];
   return (verdict.suspected?.found.events ?? [verdict.unconfirmed?.at ?? -1]).flatMap((at) => trace.events.get(at) ?? []);
 }
+
+/** Returns the name of the test or cluster with a violation, or null if the logs have only one. */
+export function clusterTitleOfViolation({ clusters, lanes, events }: ImportedTrace, found: LogViolation): string | null {
+  const event = 'events' in found && clusters.length > 1 ? events.get(found.events.at(-1) ?? -1) : undefined;
+  return clusters[lanes[event?.lane ?? -1]?.cluster ?? -1]?.title ?? null;
+}

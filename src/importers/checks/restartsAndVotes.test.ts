@@ -38,6 +38,12 @@ describe('a restart in a lower term', () => {
     expect(inTermZero({ term: 5, recv: { type: 'AppendEntries', from: 'S2', term: 5 } })).toBe('violated');
   });
 
+  it('is a violation in term 0 if the same line has the state that was loaded', () => {
+    expect(judge('monotoneTerm', ...durable.won, { start: true, term: 0, vote: 'S1' })).toBe('violated');
+    expect(judge('monotoneTerm', ...durable.won, { start: true, term: 0, log: [5] })).toBe('violated');
+    expect(judge('monotoneTerm', ...durable.won, { start: true, term: 0, vote: -1, log: [0] })).toBe('mayPrecedeLoad');
+  });
+
   it('is undecided in term 0 if the node may have loaded its term only afterwards', () => {
     expect(inTermZero()).toBe('mayPrecedeLoad');
     expect(inTermZero({ send: { type: 'RequestVote', to: 'S2', term: 6 } })).toBe('mayPrecedeLoad');
@@ -57,5 +63,13 @@ describe('a granted vote that the node sends', () => {
 
   it('isn’t counted for the previous term that its reply names', () => {
     expect(judge('oneVote', { term: 3, vote: 'S2' }, { term: 4, vote: 'S3', ...grant('S3', 3) })).toBe('holds');
+    const request = { recv: { type: 'RequestVote', from: 'S3', term: 4 } };
+    expect(judge('oneVote', { term: 3, vote: 'S2' }, request, grant('S3', 3), { term: 4, vote: 'S3' })).toBe('holds');
+  });
+
+  it('counts where it arrives, unless the candidate is in a later term', () => {
+    const arrives = (n: string, term: number) => ({ n, term, recv: { type: 'RequestVoteReply', from: 'S1', term: 3, ok: true } });
+    expect(judge('oneVote', arrives('S2', 3), arrives('S3', 3))).toBe('violated');
+    expect(judge('oneVote', arrives('S2', 3), arrives('S3', 4))).not.toBe('violated');
   });
 });

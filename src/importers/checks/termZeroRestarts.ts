@@ -23,13 +23,15 @@ export class TermZeroRestarts {
   }
 
   /** A node has lost its term if it goes on in a lower one, campaigns for it again, or gets it back only from a message. */
-  add({ lane, reported: { term, role }, sends, receives }: ImportedEvent): void {
+  add({ lane, reported: { term, role, vote, log }, sends, receives }: ImportedEvent): void {
     const violation = this.#open.get(lane);
     if (violation === undefined) return;
     const hasTermAgain = [term, ...sends.map((sent) => this.#messages[sent]?.term)].some((each) => (each ?? 0) >= violation.from);
     const campaignsAgain = term === violation.from && (role === 'candidate' || role === 'leader');
     if (hasTermAgain && !campaignsAgain && receives === null) return this.endProcess(lane);
-    if (receives === null && sends.length === 0 && (term ?? 0) === 0) return;
+    // A node that has never had a term has no vote and no entry, so these were loaded.
+    const hasLoaded = term === 0 && (typeof vote === 'string' || log?.terms.some((each) => (each ?? 0) > 0) === true);
+    if (receives === null && sends.length === 0 && (term ?? 0) === 0 && !hasLoaded) return;
     this.#open.delete(lane);
     this.#result.add(String(violation.events[1]), violation);
   }

@@ -45,11 +45,11 @@ export class ProgramStates {
     return voters;
   }
 
-  /** Only the first line with a candidacy or a vote is a sign of an election. */
-  isRepeated({ kind, term, peer, detail }: LeaderLossEvidence, { lane }: ImportedEvent): boolean {
+  /** Only the first line with a candidacy or a vote is a sign of an election, unless the node has only loaded that vote. */
+  isRepeated({ kind, term, peer, detail }: LeaderLossEvidence, { lane, kind: eventKind }: ImportedEvent): boolean {
     if ((kind !== 'votes' && kind !== 'stands') || term === undefined || detail === 'preVote') return false;
     const isRepeated = this.#last[kind].get(lane) === `${term} ${peer}`;
     this.#last[kind].set(lane, `${term} ${peer}`);
-    return isRepeated;
+    return isRepeated || eventKind === 'start';
   }
 }
