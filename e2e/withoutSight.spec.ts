@@ -122,7 +122,7 @@ test('the first minute: write, crash the leader, partition and heal', { tag: '@f
     const beginning = await announced('The leader is down.').evaluateHandle((region) => region.firstChild);
     await playUntil(nodeNamed(page, /^S\d, candidate/));
     // A text node that stays as it is isn't announced again.
-    expect(await beginning.evaluate((text) => text?.isConnected && text.textContent)).toBe('The leader is down.');
+    expect(await beginning.evaluate((text) => text?.isConnected && text.textContent?.trim())).toBe('The leader is down.');
     await playUntil(nodeNamed(page, /^S\d, leader/));
     await expect(announced('took over from')).toHaveCount(1);
   });

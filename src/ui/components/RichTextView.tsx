@@ -55,35 +55,53 @@ function Link({ part, names }: { part: RichTextLink; names: Exclude<RichTextLink
   );
 }
 
+/** Screen readers announce only changes to a live region that they already know, so a new region stays as it is for this long. */
+const NEW_REGION_DELAY_MS = 100;
+
+interface LiveAnnouncementProps {
+  readonly text: string;
+  readonly minIntervalMs: number;
+  /** The text that is in the region from the start. It can be read, but isn't announced. */
+  readonly initialText?: string;
+  /** Announces only the sentences that the previous text didn't have. */
+  readonly onlyNewSentences?: boolean;
+}
+
 /**
- * Announces a changing text to screen readers through an invisible live region, at most once every `minIntervalMs`. `initialText`
- * is in the region from the start, so it can be read but isn't announced.
+ * Announces a text and its changes to screen readers through an invisible live region, at most once every `minIntervalMs`. Unlike
+ * an element with `role="status"`, it may be mounted together with its text.
  */
-export function LiveAnnouncement({ text, minIntervalMs, initialText = '' }: { text: string; minIntervalMs: number; initialText?: string }) {
+export function LiveAnnouncement({ text, minIntervalMs, initialText = '', onlyNewSentences = false }: LiveAnnouncementProps) {
   const [announced, setAnnounced] = useState(initialText);
+  const [mountedAt] = useState(() => performance.now());
   const last = useRef(0);
   useEffect(() => {
-    const wait = Math.max(0, minIntervalMs - (performance.now() - last.current));
-    const timer = setTimeout(() => {
-      last.current = performance.now();
-      setAnnounced(text);
-    }, wait);
+    const due = Math.max(mountedAt + NEW_REGION_DELAY_MS, last.current + minIntervalMs);
+    const timer = setTimeout(
+      () => {
+        last.current = performance.now();
+        setAnnounced(text);
+      },
+      Math.max(0, due - performance.now()),
+    );
     return () => clearTimeout(timer);
-  }, [text, minIntervalMs]);
+  }, [text, minIntervalMs, mountedAt]);
+  const parts = onlyNewSentences ? announced.split(/(?<=\.) /) : [announced];
   return (
     <p className="spoken" aria-live="polite">
-      {/* Only added nodes are announced, so a beginning that hasn't changed isn't repeated. */}
-      {announced.split(/(?<=\.)(?= )/).map((sentence, i, all) => (
-        <Fragment key={all.slice(0, i + 1).join('')}>{sentence}</Fragment>
-      ))}
+      {/* Screen readers announce the text nodes that are added. A part that stays keeps its key, and so its node. */}
+      {[...new Set(parts)].map((part) => part !== '' && <Fragment key={part}>{`${part} `}</Fragment>)}
     </p>
   );
 }
 
 const PLAYBACK_INTERVAL_MS = 1000;
 
-/** Announces a text that describes the run: once a second during playback, and otherwise at once, so that it is never out of date. */
+/**
+ * Announces the new sentences of a text that describes the run: once a second during playback, and otherwise at once, so that it is
+ * never out of date.
+ */
 export function RunAnnouncement(props: { text: string; initialText?: string }) {
   const playing = usePageState((state) => state.playing);
-  return <LiveAnnouncement {...props} minIntervalMs={playing ? PLAYBACK_INTERVAL_MS : 0} />;
+  return <LiveAnnouncement {...props} minIntervalMs={playing ? PLAYBACK_INTERVAL_MS : 0} onlyNewSentences />;
 }

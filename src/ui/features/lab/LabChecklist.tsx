@@ -41,7 +41,7 @@ export function LabChecklist() {
           );
         })}
       </ol>
-      <LiveAnnouncement text={`${title} ${text} ${next}`.trim()} minIntervalMs={QUIET_MS} />
+      <LiveAnnouncement text={`${title} ${text} ${next}`.trim()} minIntervalMs={QUIET_MS} onlyNewSentences />
     </div>
   );
 }
