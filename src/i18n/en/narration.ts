@@ -29,7 +29,7 @@ import { describeRequestFailure } from './refusals.ts';
 export const narrationWords = {
   narrate,
   question,
-  /** Announced to screen readers whenever the button that writes becomes usable. */
+  /** Ends the narration for screen readers while a leader can commit a write. */
   canWrite: 'You can write now.',
   paused: 'Paused. Press Play to continue.',
   writes: { label: 'Your writes', name: capitalizedName, state: writeState },

@@ -4,6 +4,7 @@
 import { Check, Clock, X } from 'lucide-react';
 import { memo, useId } from 'react';
 import { plainText, type RichText } from '../../../i18n/text.ts';
+import { currentLeader, isLeaderBlocked } from '../../../session/facts/clusterFacts.ts';
 import { isLatestEventUserAction, type NarrationFacts, narrationFacts } from '../../../session/facts/headline/narrationFacts.ts';
 import { type WriteFate, writeFates } from '../../../session/facts/headline/writeFates.ts';
 import { suggestWhyQuestion } from '../../../session/facts/suggestions.ts';
@@ -31,6 +32,9 @@ export function useNarration(cluster: ReturnType<typeof useClusterHeadline>) {
 export function Narration({ inspects }: { inspects: boolean }) {
   const { now } = useWords().freePlay;
   const { title, paragraphs, status } = useNarration(useClusterHeadline());
+  const words = useNarrationWords();
+  // A leader that is handing over refuses writes.
+  const canWrite = useClusterState(({ frame }) => currentLeader(frame)?.transfer === null && !isLeaderBlocked(frame));
   const sentences = title.map(({ text }) => plainText(text));
   const rest = [...paragraphs, ...(status?.title ?? []).map(({ text }) => text), status?.detail ?? []];
   return (
@@ -61,7 +65,7 @@ export function Narration({ inspects }: { inspects: boolean }) {
           <YourWrites />
         </div>
       )}
-      <RunAnnouncement text={[...sentences, ...rest.map(plainText)].join(' ').trim()} />
+      <RunAnnouncement text={[...sentences, ...rest.map(plainText), canWrite ? words.canWrite : ''].filter(Boolean).join(' ')} />
     </>
   );
 }

@@ -6,7 +6,7 @@ import { memo, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Frame } from '../../../session/contract/frame.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { currentLeader, isLeaderBlocked } from '../../../session/facts/clusterFacts.ts';
+import { currentLeader } from '../../../session/facts/clusterFacts.ts';
 import { type SuggestedAction, suggestActions } from '../../../session/facts/suggestions.ts';
 import type { RunCommand } from '../../../trace/command.ts';
 import { Button } from '../../components/Button.tsx';
@@ -15,7 +15,7 @@ import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { useAccidentalClickGuard } from '../../components/useAccidentalClickGuard.ts';
 import { ClientBar } from '../../features/client/ClientBar.tsx';
 import { autoOpenPart, usePartShown, useShowsEverything } from '../../state/frameParts.ts';
-import { useAllWords, useNarrationWords } from '../../state/language.tsx';
+import { useAllWords } from '../../state/language.tsx';
 import { useCluster, useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { useActionContext } from '../useActionContext.ts';
 import styles from './SuggestedActions.module.css';
@@ -42,18 +42,12 @@ export interface ActionScript {
  * hides the three buttons to make space for an explanation.
  */
 export const SuggestedActions = memo(function YourTurn({ away, script }: { away: boolean; script?: ActionScript }) {
-  const words = useNarrationWords();
   const led = useHadLeader();
-  // A leader that is handing over refuses writes.
-  const canWrite = useClusterState(({ frame }) => currentLeader(frame)?.transfer === null && !isLeaderBlocked(frame));
   return (
-    <>
-      <div className={styles.turn}>
-        <ActiveToolPanel />
-        {led && !away && <ActionButtons script={script} />}
-      </div>
-      <LiveAnnouncement text={canWrite ? words.canWrite : ''} minIntervalMs={0} />
-    </>
+    <div className={styles.turn}>
+      <ActiveToolPanel />
+      {led && !away && <ActionButtons script={script} />}
+    </div>
   );
 });
 
