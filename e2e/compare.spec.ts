@@ -109,7 +109,7 @@ test.describe('a comparison of a wrong and a right procedure', { tag: '@full' },
       await expect(page.getByRole('region', { name: 'Story' })).toContainText('on its own');
       await playground.chooseFromMore(/^Record/);
       await expect(recorder.steps.filter({ hasText: letter === 'A' ? /Wipe/ : /Replace/ })).toHaveCount(1);
-      await expect(page.getByText(/assertions pass in this run/)).toBeVisible();
+      await expect(page.getByTestId('verdict')).toContainText(/assertions pass in this run/);
     });
   }
 

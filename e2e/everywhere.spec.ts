@@ -55,7 +55,7 @@ test.describe('a newcomer', () => {
     await recorder.press('Add assertion');
     await recorder.playground.node('S1').click();
     await page.getByRole('menuitem', { name: 'x is apple on every node that is up' }).click();
-    await expect(page.getByText('The assertion passes in this run.')).toBeVisible();
+    await expect(page.getByTestId('verdict')).toContainText('The assertion passes in this run.');
     await recorder.press('500 ms');
     await page.getByRole('textbox', { name: 'New value for 500 ms' }).fill('5');
     await page.keyboard.press('Enter');

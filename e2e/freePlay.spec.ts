@@ -250,7 +250,7 @@ test('the actions in Find work without Show everything', { tag: '@full' }, async
   // Every new action must be listed in `passing`, `staying` or `NeedsNoPart`.
   const passing = {
     why: now.getByTestId('why'),
-    slice: now.getByText('Drag a line across the links'),
+    slice: now.getByText('Drag a line across the links').first(),
     client: now.locator('input[name=key]:focus'),
     members: dialog(/Members/),
     partition: dialog('Partition'),

@@ -321,7 +321,7 @@ test.describe('with motion', { tag: '@full' }, () => {
 
 test('a step shows its conclusion only after playing, and a task says when to press Play', { tag: '@full' }, async ({ page }) => {
   const playground = await Playground.openDefault(page, './#lesson=why-agree-at-all&at=1');
-  const ending = panel(page).getByText('now S3 leads');
+  const ending = panel(page).getByText('now S3 leads').first();
   await expect(panel(page)).toContainText('Watch S1');
   await playground.key('End');
   await expect(ending).toBeVisible();
@@ -363,7 +363,7 @@ test('an unfinished task shows its unmet goal and a restart, even on a phone', {
   const restart = panel(page).getByRole('button', { name: teachingWords.lesson.resetShort });
   await expect(question(page)).toContainText('Crash S1 now');
   await playground.cluster.run(100);
-  await expect(panel(page).getByText('Goal not met: “S1 is down')).toBeInViewport();
+  await expect(panel(page).getByText('Goal not met: “S1 is down').first()).toBeInViewport();
   await expect(restart).toBeInViewport({ ratio: 1 });
   await restart.click();
   await expect(restart).toBeHidden();

@@ -126,7 +126,7 @@ test('Figure 8 is presented to the end, and the notes window follows and control
 
   await page.keyboard.press('Escape');
   await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
-  await expect(notes.getByRole('status')).toContainText('The presentation has ended');
+  await expect(notes.locator('[aria-live]')).toContainText('The presentation has ended');
 });
 
 test('a presented comparison shows both clusters’ headlines and one slide', { tag: '@full' }, async ({ page }) => {

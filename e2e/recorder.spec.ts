@@ -13,7 +13,7 @@ test('an action becomes a step, an assertion about it passes, and a step can be 
   await recorder.press('Add assertion');
   await recorder.press('no leader can commit');
   await expect(recorder.steps).toContainText(['Call the leader “old”', 'Crash “old”', 'Assert that no leader can commit']);
-  await expect(page.getByText('The assertion passes in this run.')).toBeVisible();
+  await expect(page.getByTestId('verdict')).toContainText('The assertion passes in this run.');
 
   await recorder.press('Add a step', 'Run for 500 ms');
   await expect(recorder.steps.last()).toContainText('Run for 500 ms');
@@ -113,7 +113,7 @@ test('a click on a node, an entry, a value or the headline offers assertions', {
     await page.getByRole('menuitem').first().click();
     await expect(recorder.steps.last()).toHaveText(`Assert that ${offer}`);
   }
-  await expect(page.getByText('All four assertions pass in this run.')).toBeVisible();
+  await expect(page.getByTestId('verdict')).toContainText('All four assertions pass in this run.');
 });
 
 test('a story opens in the recorder, and plays with a new chapter', { tag: '@full' }, async ({ page }) => {

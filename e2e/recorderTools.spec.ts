@@ -83,7 +83,7 @@ test('the result of trying seeds outlasts a change of tab, and offers a wait', {
   await recorder.press('Try 200 seeds');
   await openTab(page, 'Playwright');
   await openTab(page, 'Steps');
-  await page.getByText('If step 2 waits until it’s true, it passes with all 200 seeds.').waitFor();
+  await page.locator('[aria-live]', { hasText: 'If step 2 waits until it’s true, it passes with all 200 seeds.' }).waitFor();
   await recorder.press('Add the wait');
   await page.getByText('Every assertion passes with seeds 1 to 200.').waitFor();
 });

@@ -154,7 +154,8 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
       await page.keyboard.type(answer);
     }
     await activate(button('Find out'));
-    await expect(lesson.getByRole('status')).toContainText('1, 1 and 2 is right.');
+    await expect(heading).toHaveAccessibleName(/^1, 1 and 2 is right\./);
+    await expect(heading).toBeFocused();
     await expect(heading).toHaveAccessibleDescription(/\w/);
     await proceed('Next');
     await expect(heading).toHaveAccessibleName('What did you see?');
@@ -184,7 +185,7 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
     await moveTo(lesson.getByRole('radio', { name: /^A / }));
     await page.keyboard.press('Space');
     await activate(button('Find out'));
-    await expect(lesson.getByRole('status')).toContainText(/\bB\b.* Both /);
+    await expect(heading).toHaveAccessibleName(/\bB\b.* Both /);
     await proceed('Finish');
     await expect(heading).toHaveAccessibleName(card.title);
     await expect(heading).toBeFocused();

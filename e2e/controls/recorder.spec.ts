@@ -14,7 +14,7 @@ test('a recording gets another seed, name, node and chapter, and is saved as a t
     await recorder.press('Add assertion');
     await page.getByRole('region', { name: 'Add assertion' }).getByRole('button', { name: 'S2', exact: true }).click();
     await page.getByRole('menuitem', { name: 'the leader is S2' }).click();
-    await expect(page.getByText('The assertion passes in this run.')).toBeVisible();
+    await expect(page.getByTestId('verdict')).toContainText('The assertion passes in this run.');
   });
 
   await test.step('another node fails it, and the verdict leads to the step', async () => {

@@ -179,7 +179,7 @@ async function playRevealStep(panel: Locator, step: RevealAnswerLessonStep, inpu
   for (const [i, { text, because }] of step.saw.entries()) {
     if (i === right) continue;
     await input.choose(panel.getByRole('radio', { name: text, exact: true }));
-    await expect(panel.getByText(because)).toBeInViewport({ ratio: 0.9 });
+    await expect(panel.getByText(because).first()).toBeInViewport({ ratio: 0.9 });
     await expect(panel).toContainText('Look again.');
   }
   const seen = step.saw[right];

@@ -45,7 +45,7 @@ export class RecorderPage {
     await this.press(/^x = apple is absent/);
     await expect(page.getByRole('heading', { name: 'The assertion fails.' })).toBeVisible();
     await this.press('Wait until it passes');
-    await expect(page.getByText('The assertion passes in this run.')).toBeVisible();
+    await expect(page.getByTestId('verdict')).toContainText('The assertion passes in this run.');
   }
 
   /** Opens Explore's entry, and adds an election and a committed write. */

@@ -1,7 +1,7 @@
 /** DOM tests of the tools below the stage: partitions, network settings, crashing the leader and the autopilot. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { checkedItems, dialog, disabledItems, isDialogOpen, textOf, textsIn } from './support/queries.ts';
+import { checkedItems, dialog, disabledItems, isDialogOpen, labelled, textOf, textsIn } from './support/queries.ts';
 import { choose, clickIn, openMenu, user } from './support/input.ts';
 import { cutsOf, openRun, THREE_NODES } from './support/runs.ts';
 import { settle } from './support/page.tsx';
@@ -74,7 +74,7 @@ it('changes the network and the disks, switches the tools and the autopilot, and
   const cutLinks = within(tools()).getByText('Cut links');
   await user.click(cutLinks);
   expect(cutLinks.getAttribute('aria-pressed')).toBe('true');
-  await clickIn(screen.getByText(/^Drag a line across the links/), 'Cancel');
+  await clickIn(labelled('Now'), 'Cancel');
   expect(cutLinks.getAttribute('aria-pressed')).toBe('false');
 
   expect(textsIn(document.body, 'div[title] > [data-headline]')).toEqual(['S3 leads term 1.']);

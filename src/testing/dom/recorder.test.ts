@@ -2,6 +2,7 @@
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import type { PlaygroundDriver } from '../../session/driving/drivingContract.ts';
+import { listen } from './support/announcements.ts';
 import { downloadFrom } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
 import { labelled, textOf, topBar } from './support/queries.ts';
@@ -26,14 +27,17 @@ it('records a write, repairs its assertion, edits the steps and exports them', a
   const panel = await startRecording(cluster);
   const press = (text: string) => user.click(within(panel).getByText(text, { selector: 'button, button *' }));
   const column = screen.getByRole('region', { name: 'Recorder' });
-  const verdict = () => textOf(within(column).getByRole('status'));
+  const verdict = () => textOf(within(column).getByTestId('verdict'));
   await clickIn(column, /^Write x\s=\sapple/);
 
   await press('Add assertion');
+  const heard = listen();
   await press('x = apple is in the log of every node that is up');
+  expect((await heard()).match(/The assertion fails\./g)).toHaveLength(1);
   expect(verdict()).toMatch(/^The assertion fails\..*Show step 3$/);
   expect([...panel.querySelectorAll('li')].map(({ dataset }) => dataset['status'])).toEqual(['done', 'done', 'fails']);
   await press('Wait until it passes');
+  expect(await heard()).toContain('The assertion passes in this run.');
   expect(verdict()).toBe('The assertion passes in this run.');
   await press('Add assertion');
   await user.click(screen.getByLabelText(/^S2, follower.*log up to/));

@@ -8,6 +8,7 @@ import { nextScrollStep } from '../../base/scrollStep.ts';
 import { isInPopup } from '../state/focus.ts';
 import { useWords } from '../state/language.tsx';
 import { Button, type ButtonProps } from './Button.tsx';
+import { LiveAnnouncement } from './RichTextView.tsx';
 import styles from './ScrollableTextPane.module.css';
 
 /** The blank space under the last line, in px. The text counts as read without scrolling to it. */
@@ -99,8 +100,12 @@ export function AnswerFeedbackText({ className, children }: { className: string 
     line.current?.scrollIntoView({ block: 'nearest' });
   }, [children]);
   return (
-    <p ref={line} role="status" className={className}>
-      {children}
-    </p>
+    <>
+      {/* Screen readers find the same text in the live region. */}
+      <p ref={line} className={className} aria-hidden>
+        {children}
+      </p>
+      <LiveAnnouncement text={children} minIntervalMs={0} />
+    </>
   );
 }

@@ -161,8 +161,9 @@ function ActiveToolPanel() {
   const putDown = () => page.setTool('select');
   if (tool === 'select' || (tool === 'client' && isFormInSidePanel)) return null;
   return tool === 'slice' ? (
-    <div className={styles.line} role="status">
-      {slice.hint}
+    <div className={styles.line}>
+      <span aria-hidden>{slice.hint}</span>
+      <LiveAnnouncement text={slice.hint} minIntervalMs={0} />
       <Button onClick={putDown}>{slice.stop}</Button>
     </div>
   ) : (

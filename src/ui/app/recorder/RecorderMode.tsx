@@ -8,7 +8,7 @@ import { leadershipInFrame } from '../../../session/facts/clusterFacts.ts';
 import { findFailingNodes } from '../../../session/facts/recorder/failingNodes.ts';
 import { suggestRecorderActions } from '../../../session/facts/recorder/recorderActions.ts';
 import { judgeRecording } from '../../../session/facts/recorder/recordingFacts.ts';
-import { FailureHeadline, VerdictLine } from '../../features/recorder/RecordingVerdictView.tsx';
+import { FailureHeadline, VerdictAnnouncement, VerdictLine } from '../../features/recorder/RecordingVerdictView.tsx';
 import { FailingNodesContext } from '../../features/stage/NodeMark.tsx';
 import { useClusterHeadline } from '../../features/stage/StageHeadline.tsx';
 import { showPart, usePartShown, useTimeBarHeight } from '../../state/frameParts.ts';
@@ -137,6 +137,7 @@ function RecorderColumn() {
       ) : (
         <FailureHeadline verdict={verdict} index={failing} />
       )}
+      <VerdictAnnouncement verdict={verdict} failing={failing} />
       {/* Users select a node in order to act on it, so the actions stay wherever there is room. */}
       <SuggestedActions away={inspects && phone} script={script} />
     </section>

@@ -46,7 +46,8 @@ export function PredictionOutcome({ asked, answer, plays, title, children }: Pre
         </h2>
       ) : (
         <>
-          <div role="status">
+          <div>
+            {/* The heading takes the focus when it appears, so screen readers read it and the feedback without a live region. */}
             <h2 className={stepBodyStyles.question} data-heading tabIndex={-1} aria-describedby={feedback}>
               {title === undefined ? verdict : `${verdict} ${title}`}
             </h2>

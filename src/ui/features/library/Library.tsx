@@ -16,6 +16,7 @@ import { DifficultyLevel, LibraryCard, type OpenLibraryRunHandler } from './Libr
 import { LibraryNav } from './LibraryNav.tsx';
 import { type LibraryItem, type LibrarySection, librarySections } from './librarySections.ts';
 import { RecentRuns, useSavedRuns } from './RecentRuns.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { VERBATIM_INPUT } from '../../components/verbatimInput.ts';
 import styles from './Library.module.css';
 
@@ -204,8 +205,11 @@ export function Library({ onFile }: { onFile: () => void }) {
           <CardSection key={step.id} step={step} items={items} marks={marks} current={current?.key ?? null} onOpen={open} />
         ))}
         {cards.length === 0 && (
-          <div className={styles.nothing} role="status">
-            <p className={styles.nothingTitle}>{words.library.nothingLeft}</p>
+          <div className={styles.nothing}>
+            <p className={styles.nothingTitle} aria-hidden>
+              {words.library.nothingLeft}
+            </p>
+            <LiveAnnouncement text={words.library.nothingLeft} minIntervalMs={0} />
             <Button onClick={() => setFilter(noFilter)}>{words.library.showAll}</Button>
           </div>
         )}

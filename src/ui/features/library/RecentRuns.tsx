@@ -15,6 +15,7 @@ import type { RestorableDeletedRun } from '../../../session/page/storage/savedRu
 import { RUN_VERSION } from '../../../trace/run.ts';
 import { Button } from '../../components/Button.tsx';
 import { IconButton } from '../../components/Controls.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { downloadScenario, scenarioFileName } from '../../state/files.ts';
 import { useLibraryWords, useNoticeWords } from '../../state/language.tsx';
 import { usePage } from '../../state/PageProvider.tsx';
@@ -228,7 +229,8 @@ function DeletedLine({ name, onUndo }: { name: string; onUndo: () => void }) {
   const { recent: words } = useLibraryWords();
   return (
     <li className={styles.deleted}>
-      <span role="status">{words.deleted(name)}</span>
+      <span aria-hidden>{words.deleted(name)}</span>
+      <LiveAnnouncement text={words.deleted(name)} minIntervalMs={0} />
       <button type="button" autoFocus onClick={onUndo}>
         {words.undo}
       </button>

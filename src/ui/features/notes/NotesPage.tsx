@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import type { Root } from 'react-dom/client';
 import type { PresenterWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { loadWords } from '../../state/language.tsx';
 import {
   type AnticipatedStudentAnswer,
@@ -40,9 +41,11 @@ function NotesPage({ id, words }: { id: string; words: TeacherWords }) {
     if (notes !== null) document.documentElement.dataset['theme'] = notes.theme;
   }, [notes, words]);
   if (notes === null || line === null) {
+    const status = message === null ? words.waiting : words.gone;
     return (
-      <main className={styles.alone} role="status">
-        {message === null ? words.waiting : words.gone}
+      <main className={styles.alone}>
+        <span aria-hidden>{status}</span>
+        <LiveAnnouncement text={status} minIntervalMs={0} />
       </main>
     );
   }

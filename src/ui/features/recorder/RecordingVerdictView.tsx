@@ -4,6 +4,7 @@ import { Check } from 'lucide-react';
 import { useStore } from 'zustand';
 import { findFailingNodes, findNodeObstacle } from '../../../session/facts/recorder/failingNodes.ts';
 import type { RecordingVerdict } from '../../../session/facts/recorder/recordingFacts.ts';
+import { RunAnnouncement } from '../../components/RichTextView.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { recorderStore, selectStep } from '../../state/recorder/recording.ts';
 import { useRecorderWords, useRecording } from '../../state/recorder/useRecording.ts';
@@ -19,7 +20,7 @@ export function FailureHeadline({ verdict, index }: { verdict: RecordingVerdict;
   const [node] = findFailingNodes(scenario, results, index).keys();
   const obstacle = useClusterState(({ frame }) => (node === undefined ? null : findNodeObstacle(frame, node)), 'shallow');
   return (
-    <div className={styles.failure} role="status">
+    <div className={styles.failure} data-testid="verdict">
       <h2 data-headline>{words.verdict(verdict)}</h2>
       {problem && (
         <p>
@@ -43,11 +44,19 @@ export function VerdictLine({ verdict }: { verdict: RecordingVerdict }) {
         ? 'good'
         : 'plain';
   return (
-    <p className={styles.line} role="status" data-tone={tone}>
+    <p className={styles.line} data-testid="verdict" data-tone={tone}>
       {tone === 'good' && <Check size={15} aria-hidden />}
       {words.verdict(verdict)} {failing !== undefined && <ShowStepButton index={failing} />}
     </p>
   );
+}
+
+/** Announces the verdict and, if the step with index `failing` fails, its problem. It outlives the two views that take turns to show them. */
+export function VerdictAnnouncement({ verdict, failing }: { verdict: RecordingVerdict; failing: number | undefined }) {
+  const words = useRecorderWords();
+  const { steps } = useRecording().results;
+  const problem = failing === undefined ? null : steps[failing]?.problem;
+  return <RunAnnouncement text={`${words.verdict(verdict)} ${problem ? words.problem(problem) : ''}`} />;
 }
 
 function ShowStepButton({ index }: { index: number }) {

@@ -3,6 +3,7 @@
 import { use } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../components/Button.tsx';
+import { LiveAnnouncement } from '../../../components/RichTextView.tsx';
 import { loadWords } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
 import { applySuggestedWaits, SEED_COUNT, seedSweepStore, startSeedSweep } from '../../../state/recorder/seedSweepStore.ts';
@@ -37,7 +38,8 @@ export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void })
       </div>
       {waits !== null && (
         <div className={styles.row}>
-          <p role="status">{words.withWaits(waits, tried)}</p>
+          <p aria-hidden>{words.withWaits(waits, tried)}</p>
+          <LiveAnnouncement text={words.withWaits(waits, tried)} minIntervalMs={0} />
           <Button onClick={() => void applySuggestedWaits(page, waits)}>{words.addWaits(waits)}</Button>
         </div>
       )}
