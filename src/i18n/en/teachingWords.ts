@@ -71,6 +71,8 @@ const lessonWords = {
   actions: (count: number) => `Your actions: ${count}`,
   fewest: (count: number) => `Best: ${countWithNoun(count, 'action')}`,
   goals: 'Goals',
+  /** Announced to screen readers when a goal gets its tick. */
+  goalMet: (goal: string) => `Goal met: “${goal}”.`,
   /** Labels for the markers that show in the picture what a goal requires. */
   goal: { leader: 'goal: leader', down: 'goal: down', entry: 'goal', committed: 'goal: committed' },
   /** Labels the entries that a log has lost. They are drawn after the log's end, so the label gives their indexes. */
@@ -156,6 +158,8 @@ export const presenterWords = {
   rightHandsBefore: (right: number, all: number) => `In the vote before, ${right} of ${all} did.`,
   ahead: (lesson: string | null) => (lesson === null ? 'That was the last lesson.' : `Next: ${lesson}.`),
   goals: 'Goals',
+  /** Announced to screen readers when a goal gets its tick. */
+  goalMet: (goal: string) => `Goal met: “${goal}”.`,
   /** Matches the entry numbers that a text mentions, as in "entries 3 and 4". */
   entries: /\bentr(?:y|ies) (\d+)(?:(?:, | and | or | to )(\d+))*/gi,
   teacher: {

@@ -86,7 +86,7 @@ it('accepts a log that is drawn with buttons and keys', async () => {
 
 it('helps with a task, restarts it after a wrong move, and ends with the summary once it is solved', async () => {
   const { cluster, page } = await openPage({ address: '#lesson=first-election&at=5' });
-  const status = () => textsIn(lesson(), 'p[role=status] > *');
+  const status = () => textsIn(lesson(), '[data-testid=task-progress] > *');
   expect(isBlocked('Finish')).toBe(true);
   await press('Hint');
   expect(lesson().textContent).toContain('Who has voted in term 2?');

@@ -13,6 +13,7 @@ import { Button } from '../../components/Button.tsx';
 import { GlossaryText } from '../../components/GlossaryText.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { ContinueButton, ScrollableTextPane, AnswerFeedbackText } from '../../components/ScrollableTextPane.tsx';
 import { useLessonWords, useWords } from '../../state/language.tsx';
 import {
@@ -238,6 +239,11 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
   useEffect(() => {
     if (solvedByUser) saveLessonProgress(lesson.id, { done: at, actions });
   }, [solvedByUser, lesson, at, actions]);
+  const result = help.includes('solve') ? words.solved : words.done(actions, fewest);
+  const progress = [
+    ...goals.filter(({ reached }) => reached).map(({ text }) => words.goalMet(text)),
+    done ? result : `${words.actions(actions)}.`,
+  ].join(' ');
   const ask = (kind: LessonHelpLevel): void => {
     if (kind === 'solve') void playStepSolution(page, lesson, at);
     else updateLessonAttempt(lesson.id, at, { help: [...help.filter((each) => each !== kind), kind] });
@@ -256,15 +262,16 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
         )}
       </div>
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
-      <p className={styles.counts} role="status">
+      <p className={styles.counts} data-testid="task-progress">
         {done ? (
-          <strong>{help.includes('solve') ? words.solved : words.done(actions, fewest)}</strong>
+          <strong>{result}</strong>
         ) : (
           <>
             <span>{words.actions(actions)}</span> <span>{words.fewest(fewest)}</span>
           </>
         )}
       </p>
+      <LiveAnnouncement text={progress} initialText={progress} minIntervalMs={0} onlyNewSentences />
       {inProgress && <TaskAdvice step={step} unmetGoal={unmetGoal} hasActed={actions > 0} />}
       {!done && (
         <div className={styles.help}>
@@ -277,7 +284,7 @@ function PracticeStep({ view: { lesson, at }, step }: { view: OpenLessonState; s
       )}
       {!done && help.includes('hint') && <AnswerFeedbackText className={body.words}>{step.hint}</AnswerFeedbackText>}
       {!done && help.includes('show') && <AnswerFeedbackText className={body.words}>{step.show.text}</AnswerFeedbackText>}
-      {done && unmetGoal !== null && <p className={body.words}>{words.otherWay}</p>}
+      {done && unmetGoal !== null && <AnswerFeedbackText className={body.words}>{words.otherWay}</AnswerFeedbackText>}
       {done && step.after !== null && <AnswerFeedbackText className={body.after}>{step.after}</AnswerFeedbackText>}
     </>
   );
