@@ -404,14 +404,14 @@ test('“What did you see?” keeps its options and their numbers, and arrow key
   await Playground.openDefault(page, './#lesson=snapshots&at=2');
   await panel(page).getByRole('button', { name: 'Next' }).click();
   await expect(question(page)).toBeFocused();
-  const options = panel(page).getByRole('radio');
+  const options = panel(page).getByRole('group', { name: 'What did you see?' }).getByRole('button');
   await press(page, 'Tab', 'ArrowDown', 'ArrowDown', 'ArrowUp');
   await expect(options.nth(1)).toBeFocused();
-  await expect(panel(page).getByRole('radio', { checked: true })).toHaveCount(0);
+  await expect(panel(page).getByRole('button', { pressed: true })).toHaveCount(0);
   await press(page, 'Enter');
   await expect(panel(page)).toContainText('Right.');
   await press(page, '1', '2', '3');
-  await expect(options.nth(2)).toBeChecked();
+  await expect(options.nth(2)).toHaveAttribute('aria-pressed', 'true');
 });
 
 test('a task that can’t be solved any more says why, until that is undone', { tag: '@full' }, async ({ page }) => {

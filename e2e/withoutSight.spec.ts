@@ -159,10 +159,10 @@ test('lesson 1 can be completed with the keyboard and accessible names', { tag: 
     await expect(heading).toHaveAccessibleDescription(/\w/);
     await proceed('Next');
     await expect(heading).toHaveAccessibleName('What did you see?');
-    await moveTo(lesson.getByRole('radio').first());
+    await moveTo(lesson.getByRole('group', { name: 'What did you see?' }).getByRole('button').first());
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Space');
-    await expect(lesson.getByRole('radio', { checked: true })).toHaveAccessibleName(/^S1 and S2 have the second write/);
+    await expect(lesson.getByRole('button', { pressed: true })).toHaveAccessibleName(/^S1 and S2 have the second write/);
     await proceed('Next');
   });
 

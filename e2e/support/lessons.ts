@@ -178,13 +178,13 @@ async function playRevealStep(panel: Locator, step: RevealAnswerLessonStep, inpu
   const [right = 0] = correctOptionIndexes(step.saw, simulateLessonSegment(step.run, step.at, step.until));
   for (const [i, { text, because }] of step.saw.entries()) {
     if (i === right) continue;
-    await input.choose(panel.getByRole('radio', { name: text, exact: true }));
+    await input.press(panel.getByRole('button', { name: text, exact: true }));
     await expect(panel.getByText(because).first()).toBeInViewport({ ratio: 0.9 });
     await expect(panel).toContainText('Look again.');
   }
   const seen = step.saw[right];
   if (seen === undefined) return;
-  await input.choose(panel.getByRole('radio', { name: seen.text, exact: true }));
+  await input.press(panel.getByRole('button', { name: seen.text, exact: true }));
   await expect(panel).toContainText(`Right. ${seen.because}`);
 }
 

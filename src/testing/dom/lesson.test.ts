@@ -32,7 +32,7 @@ it('takes a node in the picture as a prediction, and explains why it is right', 
   await press('Moment 1');
   expect((await cluster.now()).time).toBeCloseTo(22.7, 1);
   await press('Next');
-  await press('S2 voted for S3 and refused S1.', 'radio');
+  await press('S2 voted for S3 and refused S1.');
   expect(lesson().textContent).toContain('Right. That’s all there is to an election.');
   await press('Back');
   expect(heading()).toMatch(/^S3 is right/);

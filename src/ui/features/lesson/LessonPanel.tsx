@@ -408,11 +408,13 @@ function onKey(event: KeyboardEvent<HTMLElement>): void {
     event.stopPropagation();
     return;
   }
+  // Enter presses a button, unless it is the answer that has already been given.
+  const takesEnter = target instanceof HTMLButtonElement && !target.matches('[data-option][aria-pressed=true]');
   if (key === 'Escape') target.blur();
   else if (option !== undefined) {
     option.click();
     option.focus();
-  } else if (key === 'Enter' && !(target instanceof HTMLButtonElement)) currentTarget.querySelector<HTMLElement>('[data-primary]')?.click();
+  } else if (key === 'Enter' && !takesEnter) currentTarget.querySelector<HTMLElement>('[data-primary]')?.click();
   else return;
   event.stopPropagation();
   event.preventDefault();

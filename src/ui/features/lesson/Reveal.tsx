@@ -28,7 +28,7 @@ import {
 import { useCluster, useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { timelineOf, useTimelineState } from '../../state/timelineStore.ts';
 import { PredictionOutcome } from './PredictionOutcome.tsx';
-import { AnswerOptions } from './AnswerOptions.tsx';
+import { AnswerButtons } from './AnswerOptions.tsx';
 import type { OpenLessonState } from './useLesson.ts';
 import styles from './Reveal.module.css';
 import body from './StepBody.module.css';
@@ -174,11 +174,10 @@ function ObservationQuestion({ lesson, at, step }: { lesson: string; at: number;
       <h2 id={label} className={body.question} data-heading tabIndex={-1}>
         {words.whatSeen}
       </h2>
-      <AnswerOptions
+      <AnswerButtons
         label={label}
         options={step.saw.map(({ text }, i) => ({ mark: String(i + 1), text }))}
         chosen={last}
-        submits
         onChoose={choose}
       />
       {last !== null && (
