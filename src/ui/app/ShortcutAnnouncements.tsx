@@ -2,13 +2,13 @@
 
 import { useStore } from 'zustand';
 import { useNoticeWords } from '../state/language.tsx';
-import { usePage, usePageState } from '../state/PageProvider.tsx';
-import { useStepUnit } from '../state/stepping.ts';
+import { usePage } from '../state/PageProvider.tsx';
+import { useCommandedSpeed, useStepUnit } from '../state/stepping.ts';
 
 export function ShortcutAnnouncements() {
   const words = useNoticeWords();
   const selection = useStore(usePage().first.store, (state) => state.selection);
-  const speed = usePageState((state) => state.speed);
+  const speed = useCommandedSpeed();
   const stepUnit = useStepUnit();
   return (
     <>
@@ -17,7 +17,7 @@ export function ShortcutAnnouncements() {
         {selection?.kind === 'entry' && words.entrySelected(selection.node, selection.index)}
       </p>
       <p className="spoken" aria-live="polite">
-        {words.speed(speed)}
+        {speed !== null && words.speed(speed)}
       </p>
       <p className="spoken" aria-live="polite">
         {words.stepUnit(stepUnit)}

@@ -13,7 +13,7 @@ import type { RunCommand } from '../../trace/command.ts';
 import type { FirstRenderWords, LazyDialogWords } from '../../i18n/catalogue.ts';
 import type { RunFileActions } from './useRunFiles.ts';
 import { addNode, sendCommandAndNotify, stopClients } from '../state/clusterActions.ts';
-import { selectAdjacentStepUnit, nextPlaybackSpeed, stepBack, stepForward } from '../state/stepping.ts';
+import { selectAdjacentStepUnit, nextPlaybackSpeed, setSpeedByCommand, stepBack, stepForward } from '../state/stepping.ts';
 import { skipLessonAnswerPlayback, goToNextChapter, goToPreviousChapter, togglePlayOrRestart } from '../state/storyNavigation.ts';
 import { isOverlayPageShown, setPresenting, showOverlayPage } from '../state/mode.ts';
 import { type DialogName, showPanel, uiStore } from '../state/uiStore.ts';
@@ -139,7 +139,7 @@ function toggleTimeline({ page, words }: PageActionContext): void {
 }
 
 function stepSpeed(page: PageController, direction: -1 | 1): void {
-  page.setSpeed(nextPlaybackSpeed(page.store.getState().speed, direction));
+  setSpeedByCommand(page, nextPlaybackSpeed(page.store.getState().speed, direction));
 }
 
 const loadLazyModes = (page: PageController) => runAsPendingOperation(page.store, () => import('../state/lazyModes.ts'));

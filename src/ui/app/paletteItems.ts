@@ -16,7 +16,7 @@ import { autoOpenPart, setPartPreference } from '../state/frameParts.ts';
 import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { navigateToLab } from '../state/lab/openLab.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
-import { playbackSpeeds } from '../state/stepping.ts';
+import { playbackSpeeds, setSpeedByCommand } from '../state/stepping.ts';
 import { showOverlayPage } from '../state/mode.ts';
 import { showPanel } from '../state/uiStore.ts';
 import { type PageAction, type PageActionId, allPageActions, type PageActionContext, shortcutLabel } from './actions.ts';
@@ -306,5 +306,5 @@ function partitionItems({ cluster, words, asked }: PaletteContext, frame: Frame)
 }
 
 function speedItem({ page, words }: PaletteContext, speed: number): PaletteItem {
-  return { id: `speed ${speed}`, label: words.transport.speedLabel(speed), run: () => page.setSpeed(speed) };
+  return { id: `speed ${speed}`, label: words.transport.speedLabel(speed), run: () => setSpeedByCommand(page, speed) };
 }

@@ -1,5 +1,5 @@
 // Holds the selected step unit (how far one step goes, such as an event or a commit) and implements stepping forward and back for
-// the buttons, shortcuts and playheads. Also lists the playback speeds.
+// the buttons, shortcuts and playheads. Also lists the playback speeds, and sets them for shortcuts.
 
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -28,6 +28,24 @@ const unitsByLength = [...new Set<StepUnit>(['event', ...stepUnits])];
 export function selectAdjacentStepUnit(direction: -1 | 1): void {
   const grain = unitsByLength[unitsByLength.indexOf(stepStore.getState().grain) + direction];
   if (grain !== undefined) setStepUnit(grain);
+}
+
+const commandedSpeedStore = createStore<{ readonly speed: number | null }>(() => ({ speed: null }));
+
+/** Sets the speed for a shortcut or *Find*. They have no control that screen readers would read, so the speed is announced. */
+export function setSpeedByCommand(page: PageController, speed: number): void {
+  page.setSpeed(speed);
+  commandedSpeedStore.setState({ speed });
+  const stop = page.store.subscribe((state) => {
+    if (state.speed === speed) return;
+    commandedSpeedStore.setState({ speed: null });
+    stop();
+  });
+}
+
+/** Returns the speed if `setSpeedByCommand` has set it, and null if anything else has. */
+export function useCommandedSpeed(): number | null {
+  return useStore(commandedSpeedStore, ({ speed }) => speed);
 }
 
 export function stepForward(page: PageController): void {
