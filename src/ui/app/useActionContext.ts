@@ -65,7 +65,7 @@ export function useActionContext(): PageActionContext {
         const state = cluster.store.getState();
         const event = eventToExplain(state);
         if (state.selection === null && event !== null) cluster.select({ kind: 'event', event: event.id });
-        askWhy();
+        askWhy(cluster);
         focusAfterPaint('[data-region=inspector]');
       },
     }),

@@ -31,6 +31,8 @@ interface UiState {
   readonly panel: string | null;
   /** True if the user has asked for the selection's explanation, where selecting alone doesn't show it. */
   readonly asksWhy: boolean;
+  /** The selection that the user last asked "Why?" about, and how many times they have asked. Screen readers hear each answer. */
+  readonly whyRequest: { readonly about: ClusterSelection | null; readonly count: number };
   readonly dialog: DialogName | null;
   /** The keys pressed after a dialog was requested and before it finished loading. */
   readonly typedAhead: readonly string[];
@@ -54,6 +56,7 @@ const tabsStorage = createLocalStorageItem('tabs');
 export const uiStore = createStore<UiState>(() => ({
   panel: tabsStorage.read()?.split(' ')[1] || null,
   asksWhy: false,
+  whyRequest: { about: null, count: 0 },
   dialog: null,
   typedAhead: [],
   showsRunBeside: false,
@@ -88,14 +91,20 @@ export function showPanelBesideStage(panel: string): void {
 }
 
 /** Shows the explanation of the selection, also in steps where a click only selects. */
-export function askWhy(): void {
+export function askWhy(cluster: ClusterHandle): void {
   uiStore.setState({ asksWhy: true });
+  recordWhyRequest(cluster);
+}
+
+function recordWhyRequest({ store }: ClusterHandle): void {
+  uiStore.setState(({ whyRequest }) => ({ whyRequest: { about: store.getState().selection, count: whyRequest.count + 1 } }));
 }
 
 /** Selects `about` (such as a node or a log entry), and opens the inspector panel's answer to the "Why?" question `question`. */
 export function selectAndAskWhy(cluster: ClusterHandle, about: ClusterSelection, question: string): void {
   cluster.select(about);
   uiStore.setState({ chosenQuestion: { about: cluster.store.getState().selection, question } });
+  recordWhyRequest(cluster);
   // The answers to these questions refer to the leader's view of the logs: copy counts and nextIndex.
   if (question === 'waits' || question === 'behind') autoOpenPart('knows');
 }

@@ -59,7 +59,7 @@ export function SelectionActions() {
       ))}
       {isChosen && <IconMenu label={acts.more} icon={<Ellipsis size={16} />} entries={entries} />}
       {selection !== null && (
-        <Button look="quiet" onClick={askWhy}>
+        <Button look="quiet" onClick={() => askWhy(cluster)}>
           {acts.why}
         </Button>
       )}

@@ -52,7 +52,7 @@ function EntryInspector({ id, index }: { id: NodeId; index: LogIndex }) {
   const title = entry === null ? labels.inSnapshot(index) : labels.title(words.command(entry.command), entry.term);
   return (
     <>
-      <InspectorHeader kicker={`${kicker}, ${labels.fates[entryCommitStatus(frame, node, index)]}`} title={title} />
+      <InspectorHeader kicker={`${kicker}, ${labels.fates[entryCommitStatus(frame, node, index)]}`} title={title} why={why} />
       <div className={styles.block}>
         <ExplanationView why={why} />
         {waiting.map((request) => {
@@ -101,6 +101,7 @@ function LinkInspector({ a, b }: { a: NodeId; b: NodeId }) {
       <InspectorHeader
         kicker={labels.kicker}
         title={labels.title(a, b, state)}
+        why={labels.title(a, b, state)}
         actions={<LinkActions a={a} b={b} there={there} back={back} />}
       />
       <div className={styles.block}>
@@ -252,7 +253,7 @@ function EventBody({ event, kicker }: { event: TraceEvent; kicker: string }) {
   );
   return (
     <>
-      <InspectorHeader kicker={kicker} title={<RichTextView text={words.happened(event)} />} />
+      <InspectorHeader kicker={kicker} title={<RichTextView text={words.happened(event)} />} why={why} />
       <div className={styles.block}>
         <ExplanationView why={why} answered />
       </div>
@@ -292,7 +293,7 @@ function HeldExplanation({ why }: { why: Explanation }) {
   const words = useInspectionWords();
   return (
     <>
-      <InspectorHeader kicker={words.inspector.visitsCause} title={<RichTextView text={words.why.format(why).answer} />} />
+      <InspectorHeader kicker={words.inspector.visitsCause} title={<RichTextView text={words.why.format(why).answer} />} why={why} />
       <div className={styles.block}>
         <ExplanationView why={why} answered />
       </div>

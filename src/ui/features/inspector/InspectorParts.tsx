@@ -17,6 +17,7 @@ import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useIsTimed } from '../../state/useIsTimed.ts';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
+import { WhyAnnouncement } from './WhyAnnouncement.tsx';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
 import clausesStyles from './Clauses.module.css';
@@ -24,26 +25,31 @@ import styles from './InspectorParts.module.css';
 
 /**
  * Renders an inspector's header: the name of the selected item and its action buttons. `kicker` is the small line
- * above the title.
+ * above the title. `why` is what screen readers announce when the user asks "Why?".
  */
 export function InspectorHeader({
   kicker,
   title,
   meta,
   actions,
+  why,
 }: {
   kicker: ReactNode;
   title: ReactNode;
   meta?: ReactNode;
   actions?: ReactNode;
+  why: Explanation | string;
 }) {
   return (
-    <header className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
-      <div className={inspectorStyles.kicker}>{kicker}</div>
-      <h2 className={inspectorStyles.title}>{title}</h2>
-      {meta !== undefined && <div className={inspectorStyles.meta}>{meta}</div>}
-      {actions !== undefined && <div className={inspectorStyles.actions}>{actions}</div>}
-    </header>
+    <>
+      <WhyAnnouncement why={why} />
+      <header className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
+        <div className={inspectorStyles.kicker}>{kicker}</div>
+        <h2 className={inspectorStyles.title}>{title}</h2>
+        {meta !== undefined && <div className={inspectorStyles.meta}>{meta}</div>}
+        {actions !== undefined && <div className={inspectorStyles.actions}>{actions}</div>}
+      </header>
+    </>
   );
 }
 
@@ -51,7 +57,7 @@ export function InspectorHeader({
 export function MissingSelectionNotice({ kicker, title, text }: { kicker: string; title: string; text: string }) {
   return (
     <>
-      <InspectorHeader kicker={kicker} title={title} />
+      <InspectorHeader kicker={kicker} title={title} why={`${title}: ${text}`} />
       <div className={inspectorStyles.block}>{text}</div>
     </>
   );

@@ -49,6 +49,7 @@ export function MessageInspector({ id }: { id: MessageId }) {
       <InspectorHeader
         kicker={<DeliveryStatus envelope={envelope} fate={fate} />}
         title={messages.title(message)}
+        why={why ?? messages.title(message)}
         actions={fate.kind === 'inFlight' ? <MessageActions envelope={envelope} /> : undefined}
       />
       {why !== null && (

@@ -143,6 +143,7 @@ export function NodeInspector({ id }: { id: NodeId }) {
         title={labels.title(node, frame)}
         meta={<NextTimer node={node} />}
         actions={<NodeActions node={node} />}
+        why={why}
       />
       <div ref={answer} className={inspectorStyles.block}>
         <ExplanationView why={why} />

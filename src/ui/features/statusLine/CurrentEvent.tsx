@@ -72,7 +72,7 @@ function CurrentEventSummary() {
   const playing = usePageState((state) => state.playing);
   const why = (id: EventId) => () => {
     cluster.select({ kind: 'event', event: id });
-    askWhy();
+    askWhy(cluster);
   };
   if (event === null || asked) {
     return (
@@ -141,7 +141,7 @@ export function ViolationBar({ hasButtons = true }: { hasButtons?: boolean }) {
   const sentence = breach(violation);
   const why = () => {
     cluster.select({ kind: 'event', event });
-    askWhy();
+    askWhy(cluster);
   };
   return (
     <div className={styles.violation} role="group" aria-label={words.label}>

@@ -1,0 +1,36 @@
+// Tells screen readers the inspector's answer after the user has asked "Why?".
+
+import { useState } from 'react';
+import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
+import { plainText } from '../../../i18n/text.ts';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
+import { useInspectionWords } from '../../state/language.tsx';
+import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
+import { useUiState } from '../../state/uiStore.ts';
+
+interface WhyAnnouncementProps {
+  /** The explanation, or a text in its place if the selection has none. */
+  readonly why: Explanation | string;
+}
+
+/** Announces the answer each time that the user asks about the selection. Selecting alone announces nothing. */
+export function WhyAnnouncement({ why }: WhyAnnouncementProps) {
+  const selection = useClusterState((state) => state.selection);
+  const request = useUiState(({ whyRequest }) => (whyRequest.about === selection ? whyRequest.count : null));
+  return request !== null && <Answer key={request} why={why} />;
+}
+
+/** Follows the answer while the run is paused. During playback it could change with every frame, so the last one stays. */
+function Answer({ why }: WhyAnnouncementProps) {
+  const words = useInspectionWords().why;
+  const playing = usePageState((state) => state.playing);
+  const format = (): string => {
+    if (typeof why === 'string') return why;
+    const { question, answer, remark } = words.format(why);
+    return [question, answer, remark].map(plainText).join(' ');
+  };
+  const [text, setText] = useState(format);
+  const current = playing ? text : format();
+  if (current !== text) setText(current);
+  return <LiveAnnouncement text={current} minIntervalMs={0} />;
+}
