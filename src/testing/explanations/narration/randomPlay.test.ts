@@ -4,7 +4,8 @@ import { expect, it } from 'vitest';
 import { createPrng, nextIntBelow } from '../../../base/prng.ts';
 import { emptyClusterSetup } from '../../../trace/run.ts';
 import { chooseByTestTier, sampleForTestTier } from '../../sweep.ts';
-import { outcomeClaims, untrueRows, untrueSentences } from './claims.testkit.ts';
+import { outcomeClaims } from './claims/outcomeClaims.testkit.ts';
+import { untrueRows, untrueSentences } from './claims.testkit.ts';
 import { CRASH, PARTITION, Player, type ShownText, WRITE } from './player.testkit.ts';
 import { Witness } from './witness.testkit.ts';
 
