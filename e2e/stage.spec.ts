@@ -67,7 +67,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.chooseFromNodeMenu(follower, 'Trigger timeout');
     await playground.expectRole(follower, 'candidate');
     // A candidate must persist its own vote before it requests others.
-    await expect(playground.headline).toContainText(`${follower} has no vote yet and needs three.`);
+    await expect(playground.headline).toContainText(`${follower} hasn’t saved its own vote yet and needs three.`);
     await playground.cluster.until(({ inFlight }) => inFlight.filter(({ type }) => type === 'RequestVote').length === 4);
     await expect(playground.headline).toContainText(`${follower} has one vote and needs three.`);
     await playground.cluster.until((now) => now.leader === follower);

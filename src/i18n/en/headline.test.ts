@@ -233,6 +233,21 @@ describe('the headline without a leader', () => {
     expect(text(whole)).toMatchInlineSnapshot(`"No node leads term 4 yet. S5 has two votes and needs three. | S1 is down."`);
   });
 
+  it('says that a candidate’s own vote isn’t saved yet, not that it has none', () => {
+    const saving = (id: string) => ({ role: 'candidate', votedFor: id, diskVotedFor: null, votes: {} }) as const;
+    expect(text(five({ S2: saving('S2') }))).toContain('S2 hasn’t saved its own vote yet and needs three.');
+    expect(text(five({ S1: { role: 'candidate', votes: { S1: true } }, S2: saving('S2') }))).toContain(
+      'S1 has one vote, S2 hasn’t saved its own vote yet. It takes three to win.',
+    );
+    expect(text(five({ S1: saving('S1'), S2: saving('S2'), S3: saving('S3'), S4: saving('S4') }))).toContain(
+      'Four nodes are candidates. None has saved its own vote yet.',
+    );
+    const config = { ...members(['S1', 'S2', 'S3']), votersOutgoing: ['S2', 'S4', 'S5'] };
+    expect(text(five({ S2: { ...saving('S2'), config } }))).toContain('S2 hasn’t saved its own vote yet.');
+    // A node that is being removed saves a vote that won’t count.
+    expect(text(five({ S2: { ...saving('S2'), config: members(['S1', 'S3', 'S4']) } }))).toContain('S2 has no vote yet and needs two.');
+  });
+
   it('counts several candidates and sees a split vote', () => {
     const two = {
       S1: { role: 'candidate', votes: { S1: true, S2: true } },

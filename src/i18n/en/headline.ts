@@ -232,21 +232,27 @@ function challengeTitle(challenge: HigherTermRivals): HeadlineTitleSentence {
 function election({ candidates, needed, split, joint }: ElectionTally): RichText {
   const [first] = candidates;
   if (first === undefined) return [];
-  if (joint !== null) return say`${node(first.node)} has ${describeQuorumTally(joint, 'votes')}.`;
+  if (joint !== null && !first.isOwnVoteUnsaved) return say`${node(first.node)} has ${describeQuorumTally(joint, 'votes')}.`;
   if (needed === null) return say`${tally(candidates)}.`;
   const need = spellNumber(needed);
   if (candidates.length === 1)
-    return say`${node(first.node)} has ${votes(first.votes)} ${first.votes === 0 ? 'yet ' : ''}and needs ${need}.`;
+    return say`${tally(candidates)} ${first.votes === 0 && !first.isOwnVoteUnsaved ? 'yet ' : ''}and needs ${need}.`;
   if (candidates.length > MAX_NAMED_CANDIDATES) {
+    const count = capitalize(spellNumber(candidates.length));
+    if (candidates.every((each) => each.isOwnVoteUnsaved)) return say`${count} nodes are candidates. None has saved its own vote yet.`;
     const best = spellNumber(Math.max(...candidates.map((each) => each.votes)));
-    return say`${capitalize(spellNumber(candidates.length))} nodes ask for votes. The one in front has ${best} and needs ${need}.`;
+    return say`${count} nodes ask for votes. The one in front has ${best} and needs ${need}.`;
   }
   return split ? say`The vote is split: ${tally(candidates)}.` : say`${tally(candidates)}. It takes ${need} to win.`;
 }
 
 function tally(candidates: readonly CandidateFacts[]): RichText {
   return joinTexts(
-    candidates.map((each, i) => say`${node(each.node)} has ${i === 0 ? votes(each.votes) : spellNumber(each.votes)}`),
+    candidates.map((each, i) =>
+      each.isOwnVoteUnsaved
+        ? say`${node(each.node)} hasn’t saved its own vote yet`
+        : say`${node(each.node)} has ${i === 0 ? votes(each.votes) : spellNumber(each.votes)}`,
+    ),
     ', ',
   );
 }

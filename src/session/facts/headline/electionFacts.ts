@@ -71,6 +71,8 @@ export interface CandidateFacts {
   readonly node: NodeId;
   /** Votes granted so far. The candidate's own vote counts once it is on disk. */
   readonly votes: number;
+  /** True if the candidate has no votes because its vote for itself isn't on disk yet. */
+  readonly isOwnVoteUnsaved: boolean;
 }
 
 /** The state of an election in progress. */
@@ -104,11 +106,18 @@ export function tallyElection(frame: Frame, candidates: readonly NodeFrame[], te
   const free = granted.reduce((left, count) => left - count, config.voters.length);
   return {
     term,
-    candidates: candidates.map((each) => ({ node: each.id, votes: grantedVoters(each).length })),
+    candidates: candidates.map(candidateFacts),
     needed: isUniform ? needed : null,
     split: isUniform && others.length > 0 && Math.max(...granted) + free < needed,
     joint: others.length === 0 && config.votersOutgoing.length > 0 ? countVotes(config, (voter) => votes[voter] === true, first) : null,
   };
+}
+
+function candidateFacts(candidate: NodeFrame): CandidateFacts {
+  const { id, config, currentTerm, votedFor, diskTerm, diskVotedFor } = candidate;
+  const votes = grantedVoters(candidate).length;
+  const isSaved = diskTerm === currentTerm && diskVotedFor === id;
+  return { node: id, votes, isOwnVoteUnsaved: votes === 0 && votedFor === id && !isSaved && allVoters(config).includes(id) };
 }
 
 /** Returns the running candidates whose term is higher than `after`. */

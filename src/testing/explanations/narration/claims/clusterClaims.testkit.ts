@@ -26,7 +26,12 @@ const needs = (run: Witness, id: string, needed: string) =>
 const listsContacts = (run: Witness, id: string, verb: string, list: string) =>
   same(list, contactsOf(run, id, verb)) &&
   (/voter|members/.test(list) || run.nodes.every((other) => other.id === id || run.isMemberFor(id, other.id)));
+const isOwnVoteUnsaved = (run: Witness, id: string) => {
+  const { node, disk } = run.node(id);
+  return node?.role === 'candidate' && node.votedFor === id && (disk.currentTerm < node.currentTerm || disk.votedFor !== id);
+};
 const tallyIsRight = (run: Witness, tally: string) =>
+  [...tally.matchAll(/(S\d) hasn’t saved/g)].every(([, id = '']) => isOwnVoteUnsaved(run, id)) &&
   [...tally.matchAll(/(S\d) has (\w+)/g)].every(
     ([, id = '', votes = '']) => hasRole(run, id, 'candidate') && votesOf(run, id) === count(votes),
   );
@@ -51,9 +56,13 @@ export const clusterClaims: Readonly<Record<string, Check>> = {
   'No node leads yet.': (run) => run.elections.length === 0,
   '@ (?:is|are) down.': (run, list) => ids(list).every((id) => isDown(run, id)),
   '@ has # votes?(?: yet)? and needs #.': (run, id, votes, needed) => tallyIsRight(run, `${id} has ${votes}`) && needs(run, id, needed),
-  '(?:The vote is split: )?(S\\d has \\w+ votes?(?:, S\\d has \\w+)+).': tallyIsRight,
+  '@ hasn’t saved its own vote yet(?: and needs #)?.': (run, id, needed) =>
+    isOwnVoteUnsaved(run, id) && (!needed || needs(run, id, needed)),
+  '(?:The vote is split: )?(S\\d (?:has \\w+ votes?|hasn’t saved its own vote yet)(?:, S\\d (?:has \\w+|hasn’t saved its own vote yet))+).':
+    tallyIsRight,
+  'None has saved its own vote yet.': (run) => newestCandidates(run).every((id) => isOwnVoteUnsaved(run, id)),
   'It takes # to win.': (run, needed) => newestCandidates(run).every((id) => needs(run, id, needed)),
-  '# nodes ask for votes.': (run, number) => newestCandidates(run).length === count(number),
+  '# nodes (?:ask for votes|are candidates).': (run, number) => newestCandidates(run).length === count(number),
   'The one in front has # and needs #.': (run, best, needed) =>
     Math.max(...newestCandidates(run).map((id) => votesOf(run, id))) === count(best) &&
     newestCandidates(run).every((id) => needs(run, id, needed)),
