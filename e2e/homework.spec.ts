@@ -326,7 +326,7 @@ test.describe('a student', () => {
     await playground.cluster.run(1000);
     const reason = sheet.getByText('This doesn’t count: longer than 0.500 s.');
     await expect(reason).toBeInViewport({ ratio: 1 });
-    await expect(sheet.getByRole('status').getByRole('button', { name: 'Restart the task' })).toBeInViewport({ ratio: 1 });
+    await expect(sheet.getByTestId('rejection').getByRole('button', { name: 'Restart the task' })).toBeInViewport({ ratio: 1 });
     await page.setViewportSize({ width: 320, height: 640 });
     await playground.key('ArrowLeft');
     await expect(reason).toBeInViewport({ ratio: 1 });

@@ -218,7 +218,7 @@ test('every field of the homework form reaches the student', { tag: '@full' }, a
   for (const text of ['your actions 0 of 2', 'Be quick.', 'You may not use “freeze”.']) await expect(sheet).toContainText(text);
   await playground.cluster.run(1600);
   await playground.cluster.crash('S3');
-  await button(sheet.getByRole('status'), 'Restart the task').click();
+  await button(sheet.getByTestId('rejection'), 'Restart the task').click();
   await expect(sheet).toContainText('your actions 0 of 2');
 
   await button(page, 'Leave').click();

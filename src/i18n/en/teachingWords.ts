@@ -158,8 +158,6 @@ export const presenterWords = {
   rightHandsBefore: (right: number, all: number) => `In the vote before, ${right} of ${all} did.`,
   ahead: (lesson: string | null) => (lesson === null ? 'That was the last lesson.' : `Next: ${lesson}.`),
   goals: 'Goals',
-  /** Announced to screen readers when a goal gets its tick. */
-  goalMet: (goal: string) => `Goal met: “${goal}”.`,
   /** Matches the entry numbers that a text mentions, as in "entries 3 and 4". */
   entries: /\bentr(?:y|ies) (\d+)(?:(?:, | and | or | to )(\d+))*/gi,
   teacher: {

@@ -7,6 +7,7 @@ import { readTaskLink } from '../../session/homework/taskLinks.ts';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import { navigateToFiles } from '../../ui/app/routes/navigateToFiles.ts';
 import * as files from '../../ui/state/files.ts';
+import { listen } from './support/announcements.ts';
 import { labelled, rowsIn, textsIn, topBar } from './support/queries.ts';
 import { clickIn, replaceText, user } from './support/input.ts';
 import { openPage, settleAfter } from './support/page.tsx';
@@ -62,9 +63,11 @@ it('carries a task from the form to two students, and their answers to the table
   await cluster.step({ run: 10 });
   expect(sheet().textContent).toContain('your actions 1 of 40.030 of 1.500 s');
   expect(sheet().textContent).toContain('1 of 2 goals now');
+  const heard = listen();
   await cluster.step({ crash: 'S1' });
-  expect(textsIn(sheet(), '[role=status]')).toEqual(['You’ve reached all goals. Hand in your answer.']);
+  expect(await heard()).toContain('You’ve reached all goals. Hand in your answer.');
   await clickIn(sheet(), 'Hand in');
+  expect(await heard()).toMatch(/Passed.* Send this link/);
   expect(textsIn(sheet(), 'strong')).toEqual(['Passed with 2 actions, 0.030 s after the start.']);
   const annsLink = linkIn(sheet());
 

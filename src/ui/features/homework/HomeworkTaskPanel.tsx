@@ -27,6 +27,7 @@ import { buildLessonConditionContext } from '../../../session/lessons/conditions
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { plainText } from '../../../i18n/text.ts';
 import { Button } from '../../components/Button.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { GoalList } from '../../components/GoalList.tsx';
 import { IconButton } from '../../components/Controls.tsx';
 import { CopyableLinkField } from '../../components/CopyableLinkField.tsx';
@@ -107,7 +108,8 @@ function SavedAttemptOffer({ view: { task, mark } }: { view: TaskView }) {
   if (attempt === null) return null;
   return (
     <div className={styles.begin}>
-      <p role="status">{words.savedAttempt}</p>
+      <p aria-hidden>{words.savedAttempt}</p>
+      <LiveAnnouncement text={words.savedAttempt} minIntervalMs={0} />
       <Button onClick={() => void openSavedAttempt(page, attempt.run)}>
         <span className="clip">{words.continueAs(attempt.name)}</span>
       </Button>
@@ -294,18 +296,22 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const isBefore = useClusterState(({ frame }) => frame.eventCount < view.mark.begins.event);
   // An answer ends at the playback position, because that is how Undo takes an action back.
   const isRewound = useClusterState(({ frame }) => frame.eventCount < frame.endEvents);
+  const passedText = isPassed && submitted === null && (isDone ? words.done : words.doneEarlier);
+  const announcements = [
+    passedText,
+    last === 'outdated' && words.outdated,
+    submitted !== null && `${summary(submitted.verdict)} ${words.handed(name)}`,
+    rejection !== null && !isBefore ? rejection : isRewound && words.rewound,
+  ];
   return (
     <>
+      <LiveAnnouncement text={announcements.filter(Boolean).join(' ')} minIntervalMs={0} onlyNewSentences />
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
       <p className={styles.small}>{words.allowed(task.allowed, forbidden)}</p>
-      {isPassed && submitted === null && <p role="status">{isDone ? words.done : words.doneEarlier}</p>}
-      {last === 'outdated' && (
-        <p className={styles.small} role="status">
-          {words.outdated}
-        </p>
-      )}
+      {passedText !== false && <p>{passedText}</p>}
+      {last === 'outdated' && <p className={styles.small}>{words.outdated}</p>}
       {submitted !== null && (
-        <div ref={result} className={styles.handed} role="status">
+        <div ref={result} className={styles.handed}>
           <p>
             <strong>{summary(submitted.verdict)}</strong>
           </p>
@@ -317,7 +323,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
       <div className={styles.foot}>
         {isBefore && <p className={`${styles.small} ${styles.warning}`}>{words.before}</p>}
         {rejection !== null && !isBefore && (
-          <div className={styles.footNotice} role="status">
+          <div className={styles.footNotice} data-testid="rejection">
             <p className={`${styles.small} ${styles.warning}`}>{rejection}</p>
             {verdict?.kind === 'notAllowed' || (verdict?.kind === 'overLimit' && verdict.of === 'actions') ? (
               <Button onClick={() => page.undo()}>{words.undo}</Button>
@@ -328,9 +334,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
         )}
         {isRewound && (rejection === null || isBefore) && (
           <div className={styles.footNotice}>
-            <p className={styles.small} role="status">
-              {words.rewound}
-            </p>
+            <p className={styles.small}>{words.rewound}</p>
             <Button onClick={() => page.seekEnd()}>{words.toEnd}</Button>
           </div>
         )}
