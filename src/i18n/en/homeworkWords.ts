@@ -115,7 +115,7 @@ export function homeworkRowName({ name, row, source }: HomeworkResultRow): strin
 const unreadableFiles: Readonly<Record<UnreadableFileKind, { readonly is: string; readonly advice: string }>> = {
   archive: { is: 'an archive', advice: 'Unpack it, and grade the files in it.' },
   code: { is: 'source code, not a link to an answer', advice: 'Ask the student for the link that “Hand in” gives.' },
-  document: { is: 'a document whose links can’t be read', advice: 'Save it as text or CSV.' },
+  document: { is: 'a document whose links can’t be read', advice: 'Copy them from it, or save it as text or CSV.' },
 };
 
 /**
@@ -128,13 +128,26 @@ const rowVerdict = (row: GradedSubmissionRow): string =>
   isCountedSubmission(row) ? verdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 
 /** Explains that a homework submission duplicates another one. Null if it doesn't. */
-export function describeDuplicateHomework({ row, duplicateOf, sharedWith, borrowed, lacksNameColumn }: HomeworkResultRow): string | null {
+export function describeDuplicateHomework({
+  row,
+  verdict,
+  duplicateOf,
+  sharedWith,
+  borrowed,
+  lacksNameColumn,
+}: HomeworkResultRow): string | null {
   if (duplicateOf === undefined) return sharedWith === undefined ? null : `same link as row ${sharedWith}`;
   if (borrowed === 'only') return `same link as row ${duplicateOf.row}`;
   if (duplicateOf.row === row) return `${DUPLICATE_HOMEWORK_LABEL}: another link in this row counts`;
+  if (isAwaitingGrade({ verdict, duplicateOf })) return `same name as row ${duplicateOf.row}, and the better answer will count`;
+  const file = duplicateOf.same === 'answer' && duplicateOf.file !== undefined ? ` (${shortPath(duplicateOf.file)})` : '';
   const doubt = lacksNameColumn ? '; this may be another student: give the column of names the header “Name”' : '';
-  return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}${doubt}`;
+  return `${DUPLICATE_HOMEWORK_LABEL}: same ${duplicateOf.same === 'answer' ? 'link' : 'name'} as row ${duplicateOf.row}${file}${doubt}`;
 }
+
+/** Returns whether a student's further answer hasn't run yet, so that it may still be the one that counts. */
+export const isAwaitingGrade = ({ verdict, duplicateOf }: Pick<HomeworkResultRow, 'verdict' | 'duplicateOf'>): boolean =>
+  verdict.kind === 'notRun' && duplicateOf?.same === 'student';
 
 /** Names in Windows' encodings for other scripts become runs of such characters, because the file is read as Windows-1252. */
 const GARBLED_TEXT = /[\u00A1-\u00FF]{4}/;

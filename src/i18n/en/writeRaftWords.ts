@@ -26,6 +26,7 @@ import {
   describeHomeworkTaskSource,
   describeHomeworkFile,
   homeworkRowName,
+  isAwaitingGrade,
   describeMissingHomework,
   describeUnreadableHomework,
   BORROWED_HOMEWORK_LABEL,
@@ -165,7 +166,7 @@ function rowNote(row: CodeAnswerRow): string {
 }
 
 const rowVerdict = (row: CodeAnswerRow): string =>
-  isCountedSubmission(row) ? rowVerdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
+  isCountedSubmission(row) || isAwaitingGrade(row) ? rowVerdicts[submissionOutcome(row)] : DUPLICATE_HOMEWORK_LABEL;
 const rowTests = ({ verdict }: CodeAnswerRow): string => ('of' in verdict ? `${verdict.passed} of ${verdict.of}` : '');
 const columns = { row: 'row', name: 'name', verdict: 'verdict', tests: 'tests', note: 'to look at' };
 const assignmentTitle = (stage: CoursePart): string =>

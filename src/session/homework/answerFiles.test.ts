@@ -1,6 +1,7 @@
 /** Checks how the answers in several files become the rows of one table. */
 import { expect, it } from 'vitest';
 import { findClassSubmissions } from './answerFiles.ts';
+import { findBorrowedLinks } from './authorship.ts';
 import { readAnswerFile } from './readAnswerFile.ts';
 import { parseSavedAnswers, serializeAnswers } from './savedAnswers.ts';
 
@@ -33,4 +34,27 @@ it('tells students of the same name apart by Moodle’s numbers', () => {
 it('restores saved files, and saved text as it was', () => {
   for (const input of [read({ 'a.txt': '#v1.c.one', 'b.js': '' }), 'Ann,#v1.c.one', '["#v1.c.one"]', '[null]', ''])
     expect(parseSavedAnswers(serializeAnswers(input))).toEqual(input);
+});
+
+it('identifies students by the names of Canvas’s files, but not by names that only look alike', () => {
+  const names = (...paths: string[]) =>
+    found(Object.fromEntries(paths.map((path, i) => [path, `#v1.c.link${i}`]))).submissions.map(({ name }) => name);
+  expect(names('d/kimsam_103_text.html', 'd/kimsam_104_link.html', 'raybob_LATE_102_9003_a.txt')).toEqual([
+    'kimsam (103)',
+    'kimsam (104)',
+    'raybob',
+  ]);
+  expect(names('hw_2027_0105_ann.txt', 'hw_2027_0106_bob.txt')).toEqual([null, null]);
+});
+
+it('takes a link that two of Canvas’s students sent for that of the one whom it names', () => {
+  const rows = ['copycarl', 'leeann (101)'].map((name) => ({ name, link: 'same', linkNames: 'Ann Lee' }));
+  expect([...findBorrowedLinks(rows)]).toEqual([rows[0]]);
+});
+
+it('finds each link of a mail once, also in base64, and takes no address in its signature for an answer', () => {
+  const body = '#v1.c.one\n#v1.c.two\n> #v1.c.one\n-- \nhttps://uni.edu/~bob\n';
+  const encoded = `From: Bob\r\nContent-Transfer-Encoding: base64\r\nMIME-Version: 1.0\r\n\r\n${btoa(body).replaceAll(/.{20}/g, '$&\r\n')}\r\n--end--`;
+  for (const mail of [body, encoded])
+    expect(found({ 'bob.eml': mail }).submissions.map(({ link }) => link)).toEqual(['#v1.c.one', '#v1.c.two']);
 });

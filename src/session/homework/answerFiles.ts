@@ -15,6 +15,8 @@ export type AnswerInput = string | readonly AnswerFile[];
 
 /** Moodle starts the name of a student's folder or file with their name and a number. */
 const MOODLE_NAME = /([^/\\]+?)_(\d+)_assignsubmission_/;
+/** Canvas starts a file's name with the student's last and first names in one word, and their number. */
+const CANVAS_NAME = /(?:^|[/\\])([\p{Ll}\p{Lo}-]+)_(?:LATE_)?(\d{3,})_(?:text\.html$|link\.html$|\d{4,}_[^/\\]+$)/u;
 const TASK_FILE = /(^|[/\\])task(\.\w+)?$/i;
 
 /**
@@ -24,12 +26,7 @@ const TASK_FILE = /(^|[/\\])task(\.\w+)?$/i;
 export function findClassSubmissions(input: AnswerInput): FoundSubmissions {
   if (typeof input === 'string') return findSubmissions(input);
   if (input.length === 1) return findSubmissions(input[0]?.text ?? '');
-  const names = distinguishNamesakes(
-    input.map((file) => {
-      const [, name = '', account = ''] = MOODLE_NAME.exec(file.name.normalize()) ?? [];
-      return { name: name.trim(), account };
-    }),
-  );
+  const names = studentNamesInPaths(input);
   const submissions: Submission[] = [];
   const tasks: FoundSubmissions['tasks'][number][] = [];
   for (const [i, file] of input.entries()) {
@@ -43,6 +40,19 @@ export function findClassSubmissions(input: AnswerInput): FoundSubmissions {
     }
   }
   return { submissions: submissions.some(({ link }) => link !== null) ? submissions : [], tasks };
+}
+
+/** Returns the name of each file's student, or null if its path has none. */
+function studentNamesInPaths(files: readonly AnswerFile[]): (string | null)[] {
+  const paths = files.map(({ name }) => name.normalize());
+  // Files such as `hw_2027_0105_ann.txt` fit Canvas's pattern too, but all begin with the same word.
+  const isCanvas = new Set(paths.flatMap((path) => CANVAS_NAME.exec(path)?.[1] ?? [])).size > 1;
+  return distinguishNamesakes(
+    paths.map((path) => {
+      const [, name = '', account = ''] = MOODLE_NAME.exec(path) ?? (isCanvas ? CANVAS_NAME.exec(path) : null) ?? [];
+      return { name: name.trim(), account };
+    }),
+  );
 }
 
 /** Finds the submissions in one of several files. `student` is the name in the file's path, if it has one. */

@@ -29,7 +29,10 @@ function nameFit({ name, linkNames }: NamedSubmission): number {
   const [listed, typed] = [wordsOf(name), wordsOf(linkNames)];
   if (listed.length === 0 || typed.length === 0) return 0;
   const isPart = listed.every((word) => typed.includes(word)) || typed.every((word) => listed.includes(word));
-  return isPart || listed.join('') === typed.join('') ? 1 : 0;
+  // An account may join the names in either order, and have a number for namesakes: "raybob (102)".
+  const joined = listed.filter((word) => /\D/.test(word)).join('');
+  const isJoined = typed.some((_, i) => [listed.join(''), joined].includes([...typed.slice(i), ...typed.slice(0, i)].join('')));
+  return isPart || isJoined ? 1 : 0;
 }
 
 /**

@@ -43,6 +43,8 @@ export interface SubmissionMarks {
  * only the name is the same.
  */
 export interface DuplicateSubmissionRef {
+  /** The file of the row that counts, if there are several. */
+  readonly file?: string;
   readonly row: number;
   readonly same: 'answer' | 'student';
 }
@@ -78,7 +80,7 @@ export function markDuplicateSubmissions<Row extends HomeworkResultRow>(rows: re
     const same = row.link !== null && counted.link === row.link ? 'answer' : 'student';
     return {
       ...row,
-      ...(counted !== row && { duplicateOf: { row: counted.row, same } }),
+      ...(counted !== row && { duplicateOf: { row: counted.row, same, ...(counted.source && { file: counted.source.file }) } }),
       ...(own === undefined && { borrowed: isOnlyAnswer ? 'only' : 'extra' }),
       ...(own !== undefined && other !== undefined && { sharedWith: other.row }),
       ...(classmate !== undefined && { classmateRow: classmate.row }),

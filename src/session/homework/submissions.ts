@@ -42,6 +42,7 @@ const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lectur
 /** Matches the start of a mail's greeting or sign-off. */
 const MAIL_PHRASE =
   /^\s*(dear|hi|hello|hey|good (morning|afternoon|evening)|best|(kind |warm )?regards|thanks|thank you|cheers|sincerely|hallo|liebe[rs]?|sehr geehrter?|bonjour|hola)(\s|[.!]?$)/i;
+const MAIL_HEADER_OR_SIGNATURE = /^(From: |MIME-Version: |-- \r?$)/im;
 /** The number of characters that are examined to guess a table's separator. */
 const SEPARATOR_SAMPLE_CHARS = 100_000;
 
@@ -186,11 +187,17 @@ function namesInTable(rows: readonly (readonly string[])[], head: number, links:
  * Treats each answer link in plain text as a submission. A line with some other link, except a task link, is reported as
  * unreadable. All other lines are ignored.
  */
+/** A mail repeats its links in its HTML part and in quotations, and other addresses in it aren't attempts to hand in. */
 function submissionsFromLines(text: string): Submission[] {
+  const hasMailParts = MAIL_HEADER_OR_SIGNATURE.test(text);
+  const seen = new Set<string>();
   return text.split(/\r?\n/).flatMap((line, i): Submission[] => {
+    if (line.startsWith('From: ')) seen.clear();
     const links = linksIn(line, 'a');
-    if (links.length > 0) return links.map((link) => ({ row: i + 1, name: null, link, empty: false }));
-    const isOther = /https?:\/\/|#v\d/.test(line) && !hasTaskLink(line);
+    const fresh = links.filter((link) => !(hasMailParts && seen.has(link)));
+    for (const link of links) seen.add(link);
+    if (links.length > 0) return fresh.map((link) => ({ row: i + 1, name: null, link, empty: false }));
+    const isOther = (hasMailParts ? /#v\d/ : /https?:\/\/|#v\d/).test(line) && !hasTaskLink(line);
     return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
   });
 }

@@ -122,6 +122,14 @@ it('counts the rows and the students above a table of code', async () => {
   expect(textsIn(answersPart(), '[role=status]')).toEqual(['“Votes”: 4 rows from 3 students']);
 });
 
+it('doesn’t choose between a student’s answers before they have run', async () => {
+  await openPage();
+  await openForm();
+  await paste('name,link', `Ann,${codeLink('Ann')}`, `Ann,${codeLink('Ann Lee')}`);
+  expect(answersPart().textContent).toContain('same name as row 2, and the better answer will count');
+  expect(answersPart().textContent).not.toContain('not counted');
+});
+
 it('warns if two tasks have equally many answers', async () => {
   await openPage();
   await openForm();
@@ -141,7 +149,9 @@ it('grades several chosen files, and says what to do with an archive', async () 
   const choose = vi.spyOn(files, 'chooseFiles').mockImplementation((take) => take([zip()]));
   await clickIn(answersPart(), 'From files…');
   expect((await within(answersPart()).findByRole('alert')).textContent).toMatch(/^all\.zip is an archive.* [Uu]npack it/);
-  choose.mockImplementation((take) => take([new File([codeLink('Ann')], 'a.txt'), new File([codeLink('Ben')], 'b.txt'), zip()]));
+  choose.mockImplementation((take) =>
+    take([new File(['x'], '.DS_Store'), new File([codeLink('Ann')], 'a.txt'), new File([codeLink('Ben')], 'b.txt'), zip()]),
+  );
   await clickIn(answersPart(), 'From files…');
   await screen.findByText('Paste others');
   expect(textsIn(answersPart(), 'tbody th')).toEqual(['Ann', 'Ben', 'all.zip']);

@@ -27,6 +27,7 @@ import {
   type TaskGoal,
 } from '../../../session/homework/task.ts';
 import { readAnswerLink, readTaskLink, writeTaskLink } from '../../../session/homework/taskLinks.ts';
+import { isJunkFile } from '../../../session/importedLogs/archives.ts';
 import { LinkError } from '../../../session/links/linkContents.ts';
 import { nodeIdsAfterCommands } from '../../../session/links/version1.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
@@ -170,7 +171,7 @@ export async function gradePastedAnswers(input: AnswerInput): Promise<void> {
 /** Reads the files that the teacher has chosen or dropped, and grades them like pasted answers. */
 export async function gradeAnswerFiles(page: PageController, files: readonly File[]): Promise<void> {
   const input: AnswerFile[] = [];
-  for (const file of files) {
+  for (const file of files.filter(({ name }) => !isJunkFile(name))) {
     try {
       input.push(readAnswerFile(file.name, new Uint8Array(await file.arrayBuffer())));
     } catch (error) {
