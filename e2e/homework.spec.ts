@@ -315,7 +315,7 @@ test.describe('a student', () => {
       const { x, y } = text.getBoundingClientRect();
       return document.elementFromPoint(x + 8, y + 8) === text;
     };
-    await expect.poll(() => page.getByText('Send this link to your teacher.').evaluate(isOnTop)).toBe(true);
+    await expect.poll(() => page.getByText('Send this link to your teacher.').last().evaluate(isOnTop)).toBe(true);
   });
 
   test('sees the limits on a phone, and why an attempt no longer counts', { tag: '@full' }, async ({ page }) => {
@@ -324,7 +324,7 @@ test.describe('a student', () => {
     const { sheet } = await begin(playground, { text: 'A long text.\n'.repeat(12), most: { actions: 3, ms: 500 } });
     await expect(sheet.getByText('your actions 0 of 3')).toBeInViewport({ ratio: 1 });
     await playground.cluster.run(1000);
-    const reason = sheet.getByText('This doesn’t count: longer than 0.500 s.');
+    const reason = sheet.getByTestId('rejection').getByText('This doesn’t count: longer than 0.500 s.');
     await expect(reason).toBeInViewport({ ratio: 1 });
     await expect(sheet.getByTestId('rejection').getByRole('button', { name: 'Restart the task' })).toBeInViewport({ ratio: 1 });
     await page.setViewportSize({ width: 320, height: 640 });

@@ -299,7 +299,7 @@ test.describe('a new visitor', () => {
 
     await dropFiles(page, [{ name: 'keys.edn', text: `[${done('write', '[0 1]')} ${done('write', '[1 1]')} ${done('read', '[0 nil]')}]` }]);
     await expect(badge).toHaveAttribute('data-outcome', 'violated');
-    await page.getByRole('combobox', { name: 'About which key' }).selectOption({ label: '1' });
+    await page.getByRole('combobox', { name: 'About which key' }).selectOption({ label: 'key 1' });
     await expect(page.getByRole('heading', { name: 'The wrong reply is about another key.' })).toBeVisible();
   });
 });
