@@ -130,7 +130,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await page.keyboard.press('n');
     const notes = await opened;
     const plan = notes.getByText(/lesson 1 of 5, until .*12/);
-    const ended = notes.getByText('The presentation has ended');
+    const ended = notes.getByText('The presentation has ended').first();
     await expect(plan).toBeVisible();
     await page.clock.setFixedTime('2026-03-02T10:05');
     await page.reload();
