@@ -187,8 +187,8 @@ function namesInTable(rows: readonly (readonly string[])[], head: number, links:
  * Treats each answer link in plain text as a submission. A line with some other link, except a task link, is reported as
  * unreadable. All other lines are ignored.
  */
-/** A mail repeats its links in its HTML part and in quotations, and other addresses in it aren't attempts to hand in. */
 function submissionsFromLines(text: string): Submission[] {
+  // A mail repeats its links in its HTML part and in quotations, and other addresses in it aren't attempts to hand in.
   const hasMailParts = MAIL_HEADER_OR_SIGNATURE.test(text);
   const seen = new Set<string>();
   return text.split(/\r?\n/).flatMap((line, i): Submission[] => {

@@ -3,7 +3,6 @@
 import type { WhyQuestionOf, WhyQuestions } from '../../../session/facts/why/whyQuestions.ts';
 import type { RichText } from '../../text.ts';
 
-/** Formats an absolute virtual time: `12.480 s`. Unlike a countdown, it stays correct during playback. */
 /** The wording of one explanation: the question, its answer, and optional further remarks. */
 export interface WhyQuestionAndAnswer {
   readonly question: RichText;
