@@ -43,7 +43,7 @@ test('after the user crashes a node, the replay no longer claims to follow the l
   const playground = await simulate(page, [LOG]);
   await expect(button(page, 'Start the replay')).toBeVisible();
   await playground.chooseFromNodeMenu('A', 'Crash');
-  await expect(page.getByText('this run no longer follows the logs')).toBeVisible();
+  await expect(page.getByText('this run no longer follows the logs').first()).toBeVisible();
   await expect(button(page, 'Term 1: A wins')).toHaveCount(0);
   await button(page, 'Return to the replay').click();
   await expect(playground.node('A')).toHaveAccessibleName(/^A, follower/);

@@ -1,11 +1,14 @@
-/** DOM tests of what screen readers announce in lessons, in free play and in the inspector. */
+/** DOM tests of what screen readers announce in lessons, free play, the inspector and replays of logs. */
 import { screen, within } from '@testing-library/dom';
 import { describe, expect, it } from 'vitest';
+import { onlyInFullTier } from '../sweep.ts';
 import { listen } from './support/announcements.ts';
+import { dropFiles } from './support/fileTransfers.ts';
 import { chooseFromFind, clickIn, replaceText, user } from './support/input.ts';
 import { openPage } from './support/page.tsx';
 import { labelled, textOf, textsIn } from './support/queries.ts';
-import { passTimeUntil } from './support/time.ts';
+import { drawFramesUntil, passTimeUntil } from './support/time.ts';
+import { provideWebWorkers } from './support/webWorkers.ts';
 
 const count = (text: string, part: string) => text.split(part).length - 1;
 
@@ -96,6 +99,34 @@ it('announces the answer to a Why button, and again whenever W is pressed', asyn
   expect(count(await heard(), answer)).toBe(1);
   await user.keyboard('3');
   expect(await heard()).toBe('S3 is selected.');
+});
+
+it('announces the answer to each “What if” choice', async () => {
+  const { cluster } = await openPage();
+  await cluster.leader();
+  await cluster.agreement();
+  await user.keyboard('2');
+  const heard = listen();
+  await heard();
+  const whatIf = screen.getByTestId('what-if');
+  await clickIn(whatIf, 'crashed', 'radio');
+  expect(await heard()).toMatch(/^What if S2 crashed now\? .*could win the election that follows/);
+  await clickIn(whatIf, 'sent heartbeats', 'radio');
+  expect(await heard()).toMatch(/^What if S2’s heartbeat timer fired now\? /);
+});
+
+onlyInFullTier(it)('announces the replay of logged elections when it opens, and when the user departs from it', async () => {
+  await provideWebWorkers('logs');
+  const { cluster } = await openPage();
+  const lines = ['A', 'B', 'C'].map((n, t) => `@raft ${JSON.stringify({ t, n, role: t === 0 ? 'leader' : 'follower', term: 1 })}\n`);
+  await dropFiles({ 'test.log': lines.join('') });
+  await drawFramesUntil(() => screen.queryByText('Simulate these elections'));
+  const heard = listen();
+  await clickIn(document.body, 'Simulate these elections');
+  await drawFramesUntil(() => screen.queryByText('Start the replay'));
+  expect(count(await heard(), 'A campaigns in term 1 and wins.')).toBe(1);
+  await cluster.step({ crash: 'A' });
+  expect(count(await heard(), 'this run no longer follows the logs.')).toBe(1);
 });
 
 it('announces a speed only if a shortcut or Find has set it', async () => {

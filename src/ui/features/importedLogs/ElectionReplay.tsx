@@ -1,9 +1,10 @@
 // Renders the controls for replaying the elections of imported logs in the simulator: the buttons that start and continue
 // the replay, the menu of elections, and their narration.
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { isPlaybackPastMoment, isRunFollowingStory } from '../../../session/facts/story/storyMoments.ts';
 import { TextMenu } from '../../components/Controls.tsx';
+import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { ContinueButton } from '../../components/ScrollableTextPane.tsx';
 import {
   type LogsWithSimulatedRun,
@@ -89,6 +90,18 @@ export function SimulatedRunText() {
   );
 }
 
+/** Shows a text that screen readers announce, followed by `children`, which they don't. */
+function AnnouncedParagraph({ text, children }: { text: string; children?: ReactNode }) {
+  return (
+    <>
+      <p>
+        <span aria-hidden>{text}</span> {children}
+      </p>
+      <LiveAnnouncement text={text} minIntervalMs={0} />
+    </>
+  );
+}
+
 function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const page = usePage();
   const logs = useCurrentImportedLogs();
@@ -97,7 +110,7 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
   const now = useClusterState(({ story, frame }) => (story?.chapters ?? []).findIndex(({ until }) => !isPlaybackPastMoment(frame, until)));
   const progress = useReplayProgress();
   const phone = useLayoutState((state) => state.phone);
-  if (progress === 'changed') return <p role="status">{words.played.changed}</p>;
+  if (progress === 'changed') return <AnnouncedParagraph text={words.played.changed} />;
   const { story, followed } = played;
   const show = (i: number): void => {
     page.seekTime(followed.counted[i] ?? 0);
@@ -121,10 +134,9 @@ function ElectionList({ played }: { played: LogsWithSimulatedRun }) {
       >
         {election === undefined ? words.played.afterElections : words.played.chapter(story, now, followed)}
       </TextMenu>
-      <p role="status">
-        {election === undefined ? words.played.pastEnd : words.played.text(story, now, followed).join(' ')}{' '}
+      <AnnouncedParagraph text={election === undefined ? words.played.pastEnd : words.played.text(story, now, followed).join(' ')}>
         {at !== null && <LogLineLink to={at} />}
-      </p>
+      </AnnouncedParagraph>
       {stopped !== null ? <p>{stopped}</p> : election !== undefined && progress === 'finished' && <p>{words.played.ending}</p>}
       {election !== undefined && followed.ends.length > 1 && (
         <p className={styles.stopped}>

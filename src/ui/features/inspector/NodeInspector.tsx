@@ -29,6 +29,7 @@ import { selectAndAskWhy, openDialog, useUiState } from '../../state/uiStore.ts'
 import { useDryRun } from '../../state/useDryRun.ts';
 import { Countdown, MissingSelectionNotice, InspectorHeader, ClickableMessageList, ExplanationView } from './InspectorParts.tsx';
 import { NodeStateTables } from './NodeStateTables.tsx';
+import { AnswerAnnouncement } from './WhyAnnouncement.tsx';
 import inspectorStyles from './Inspector.module.css';
 import styles from './NodeInspector.module.css';
 
@@ -54,8 +55,9 @@ function WhatIf({ node }: { node: NodeFrame }) {
     return { key: `${node.id} ${step ?? ''} ${message?.id ?? ''}`, what: what === null ? [] : [what] };
   }, [node.id, step, message]);
   const dryRun = useDryRun(hypothetical)?.[0] ?? null;
+  const why = dryRun === null ? null : explainWhatIf(frame, dryRun);
   const answer = useRef<HTMLDivElement>(null);
-  const answered = dryRun !== null;
+  const answered = why !== null;
   // Scroll to the result, which may be below the panel's edge.
   useEffect(() => {
     if (wanted !== null && answered) answer.current?.scrollIntoView({ block: 'nearest' });
@@ -75,9 +77,10 @@ function WhatIf({ node }: { node: NodeFrame }) {
         />
       </div>
       {step === 'hear' && <WhatIfMessageChoice messages={messages} chosen={message} onChoose={choose} />}
-      {dryRun !== null && (
+      {why !== null && (
         <div ref={answer} className={styles.answer}>
-          <ExplanationView why={explainWhatIf(frame, dryRun)} />
+          <ExplanationView why={why} />
+          <AnswerAnnouncement key={hypothetical.key} why={why} />
         </div>
       )}
     </section>

@@ -1,4 +1,4 @@
-// Tells screen readers the inspector's answer after the user has asked "Why?".
+// Tells screen readers the inspector's answer after the user has asked "Why?" or "What if?".
 
 import { useState } from 'react';
 import type { Explanation } from '../../../session/facts/why/whyQuestions.ts';
@@ -17,11 +17,11 @@ interface WhyAnnouncementProps {
 export function WhyAnnouncement({ why }: WhyAnnouncementProps) {
   const selection = useClusterState((state) => state.selection);
   const request = useUiState(({ whyRequest }) => (whyRequest.about === selection ? whyRequest.count : null));
-  return request !== null && <Answer key={request} why={why} />;
+  return request !== null && <AnswerAnnouncement key={request} why={why} />;
 }
 
-/** Follows the answer while the run is paused. During playback it could change with every frame, so the last one stays. */
-function Answer({ why }: WhyAnnouncementProps) {
+/** Announces an answer, and its changes while the run is paused. During playback it could change with every frame, so the last one stays. */
+export function AnswerAnnouncement({ why }: WhyAnnouncementProps) {
   const words = useInspectionWords().why;
   const playing = usePageState((state) => state.playing);
   const format = (): string => {
