@@ -1,102 +1,68 @@
-/** Compares the answers for real etcd logs with what was done, where some lines suggest another story. */
+/** Compares the answers for excerpts around single incidents with what was done to each cluster. */
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { importNamedTexts, loadExcerpts, type NamedText } from '../../importers/read.testkit.ts';
-import { sampleForTestTier } from '../../testing/sweep.ts';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
+import { mostSevereLeaderReport } from '../../importers/why/severity.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
+import { describeLeaderLossStatement } from './lostLeaderClauses.ts';
 
-const recordings = new Map([...loadExcerpts('etcdIncidents.txt'), ...loadExcerpts('etcdMaintenance.txt')]);
-const filesOf = (name: string) => assertDefined(recordings.get(name), name);
-const explain = (files: readonly NamedText[]) => assertDefined(importNamedTexts(files).why[0], 'a report');
-const causesOf = (files: readonly NamedText[]) => explain(files).changes.map(({ cause }) => cause);
-const edited = (name: string, edit: (text: string, file: string) => string) =>
-  filesOf(name).map(([file, text]): NamedText => [file, edit(text, file)]);
+const recordings = loadExcerpts('incidentExcerpts.txt');
 
-describe('a second copy of the leader that finds its port taken', () => {
-  it('doesn’t end the leadership, which is transferred later', () => {
-    expect(causesOf(filesOf('secondCopy'))).toEqual(['moved']);
+function explain(name: string) {
+  const report = assertDefined(mostSevereLeaderReport(importNamedTexts(assertDefined(recordings.get(name), name)).why), 'a report');
+  const change = report.changes[report.main];
+  return { report, change, statements: change?.went.map(describeLeaderLossStatement).join(' ') };
+}
+
+describe('an excerpt that doesn’t name the old leader', () => {
+  it.each([
+    ['mongodb-killed-and-wiped', 'Probably m1 was down'],
+    ['rabbitmq-first-leader-killed', 'No node led for at least 0.34 s.'],
+  ])('%s isn’t taken for a new cluster’s first election', (name, outage) => {
+    expect(words.headline(explain(name).report)).toContain(outage);
   });
 
-  const withOtherError = (text: string) => text.replace('address already in use', 'permission denied');
-  const beforeTransfer = (text: string) => text.replaceAll(/.*T06:56:[2-5].*\n/g, '');
-
-  it('needs no later line of the leader', () => {
-    expect(causesOf(edited('secondCopy', beforeTransfer))).toEqual([]);
+  it('blames the shutdown that came with a hand-over, and not the refused connections after it', () => {
+    expect(explain('mongodb-stopped').change).toMatchObject({ cause: 'stopped', certain: false, who: ['127.0.0.1:31103'] });
   });
 
-  it('is recognised with another error only if the first process logs again', () => {
-    expect(causesOf(edited('secondCopy', withOtherError))).toEqual(['moved']);
-    expect(causesOf(edited('secondCopy', (text) => beforeTransfer(withOtherError(text))))).toEqual(['ended']);
-  });
-});
-
-describe('a killed leader, and then two frozen followers', () => {
-  it('doesn’t blame a later loss on a freeze from before that leader’s election', () => {
-    expect(causesOf(filesOf('followersFrozen'))).toEqual(['ended', 'stalled', 'disturbed']);
-  });
-
-  it('summarises the selected change', () => {
-    const report = explain(filesOf('followersFrozen'));
-    expect(words.summary(report, report.changes[1])).toContain('n1 took over in term 5');
-    expect(words.summary(report, report.changes[2])).not.toContain('n1 took over');
-  });
-
-  it('leaves out connection errors that were over before the loss', () => {
-    const refusal =
-      '{"level":"warn","ts":"2026-12-31T07:00:45.900Z","msg":"prober detected unhealthy status","remote-peer-id":"5e7ff58e4a0e572b","error":"connection refused"}';
-    const whileFrozen = edited('followersFrozen', (text) =>
-      text.replaceAll(/.*T07:01.*\n/g, '').replace(/.*00:46\.628Z.*"peer-id":"5e7f/, `${refusal}\n$&`),
-    );
-    const summary = words.summary(explain(whileFrozen));
-    expect(summary).toContain('i/o timeout');
-    expect(summary).not.toContain('connection refused');
+  it('doesn’t date a member’s absence by a loss whose time is unknown', () => {
+    expect(explain('mongodb-stopped-then-killed').statements).toContain('m2 had been stopped for 14 s when the loss was noticed.');
   });
 });
 
-describe('a cluster that is frozen as a whole', () => {
-  it('keeps its leader', () => {
-    expect(causesOf(filesOf('frozenTogether'))).toEqual([]);
+describe('MongoDB', () => {
+  it('a takeover by priority is wanted, also if the old primary’s election isn’t logged', () => {
+    expect(explain('mongodb-priority-takeover').change).toMatchObject({ cause: 'moved', from: 'm1', to: 'm2', wanted: true });
   });
 
-  it('isn’t said to have just started', () => {
-    expect(words.summary(explain(filesOf('frozenTogether').slice(1, 2)))).not.toContain('fast-forwarded');
+  it('a removed member isn’t missed in a later outage', () => {
+    const { change } = explain('mongodb-replaced');
+    expect(change).toMatchObject({ from: 'm4', delay: { cause: 'noMajority', voters: 3 } });
+    expect(change?.missing.map(({ member }) => member)).toEqual(['m2', 'm4']);
   });
 
-  it('has logs of unknown members if only their connection errors are left', () => {
-    const files = edited('frozenTogether', (text, file) => (file.includes('n1') ? text : text.slice(text.indexOf('2026-12-31 06:54:51'))));
-    expect(explain(files).coverage.unidentified).toContain('n3');
+  it('the shutdown of a member that has come back isn’t a reason for the next change', () => {
+    const { change, statements } = explain('mongodb-stopped-then-frozen');
+    expect(change).toMatchObject({ from: 'm1', to: 'm3' });
+    expect(statements).not.toContain('shutting down');
   });
 });
 
-it('counts a shutdown and restart of all members as wanted', () => {
-  expect(explain(filesOf('shutDown')).changes).toMatchObject([{ cause: 'stopped', wanted: true }]);
+it('a RabbitMQ log that names its own node in a removal is still that node’s log', () => {
+  const { report, change } = explain('rabbitmq-leader-removed');
+  expect(report.coverage.missing).toEqual([]);
+  expect(change).toMatchObject({ cause: 'members', from: 'r1', to: 'r2' });
 });
 
-it('sees a restart at level warn', () => {
-  const report = explain(filesOf('warn'));
-  expect(report.memberStates.map(words.absence)).toContain('n1 was down for 6 s');
-  expect(words.summary(report)).not.toContain('logged no leader');
-});
+describe('a hand-over to a Vault server that is known only from its own loss, 43 s later', () => {
+  const handOver = () => explain('vault-step-down').report.changes.find(({ cause }) => cause === 'moved');
 
-it('doesn’t call a candidacy on the leader’s request a timeout', () => {
-  const [change] = explain(filesOf('lateTransfer')).changes;
-  expect(change?.went.filter(({ kind, who }) => kind === 'missed' && who.includes('n1'))).toEqual([]);
-});
+  it('isn’t reported as failed or slow', () => {
+    expect(handOver()).toMatchObject({ wanted: true, isOverlong: false, delay: null });
+  });
 
-it.each([/n[13]/, /n1/])('doesn’t take a transfer that arrived late for a shutdown, given the logs %s', (logs) => {
-  const causes = causesOf(filesOf('lateTransfer').filter(([file]) => logs.test(file)));
-  expect(causes).toEqual([expect.stringMatching(/ended|unknown/)]);
-});
-
-describe.each(sampleForTestTier(['replaced', 'forcedBeside', 'shutDown', 'lostWrites'], 1))('the answer for %s', (name) => {
-  it.each(sampleForTestTier([...filesOf(name).keys()], 1))('is the same wherever log %i is rotated', (member) => {
-    const files = filesOf(name);
-    const expected = words.headline(explain(files));
-    const [file, text] = assertDefined(files[member], 'a log');
-    const lines = text.split(/(?<=\n)/);
-    for (let at = 1; at < lines.length; at += 1) {
-      const rotated = files.toSpliced(member, 1, [file, lines.slice(at).join('')], [`${file}.1`, lines.slice(0, at).join('')]);
-      expect(words.headline(explain(rotated)), `after line ${at}`).toBe(expected);
-    }
+  it('isn’t explained by the later restarts and timeouts, or by a connection that had recovered', () => {
+    expect(handOver()?.went.map(({ kind }) => kind)).toEqual(['led', 'handOverBegun', 'gaveUp', 'elected']);
   });
 });

@@ -78,7 +78,8 @@ export function identifyNodes(logs: readonly WriterLog[]): void {
 
   const identify = (name: string, lines: readonly SystemLogLine[]): [NonNullable<WriterLog['identity']>, NodeId?] => {
     const [self, second] = distinct(lines.flatMap(({ facts }) => facts.self ?? []));
-    const peers = new Set(peersIn(lines));
+    // RabbitMQ names a node in the line about its removal, also in that node's own log.
+    const peers = new Set(peersIn(lines.filter(({ facts }) => facts.evidence?.kind !== 'removed')));
     if (self !== undefined) return second !== undefined || peers.has(self) ? ['interleaved'] : ['stated', self];
     const possible = ids.filter((id) => !peers.has(id));
     const [namesake, otherNamesake] = possible.filter((id) => isCalledLike(name, id));

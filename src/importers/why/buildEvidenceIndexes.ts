@@ -359,7 +359,7 @@ function addWriterLog(
       const [own, { voters }] = [authors[event.lane] as EvidenceAuthor, event.reported];
       for (const each of evidenceOfEvent(event, trace)) addEvidence(own, each, file, line, at, slacks[i] || 0);
       // The list in `newRaft` may be out of date, because etcd 3.3 logs no later one.
-      if (voters !== undefined && event.kind !== 'log' && log.profile?.product === 'etcd')
+      if (voters !== undefined && event.kind !== 'log' && (log.profile?.product === 'etcd' || log.profile?.product === 'mongodb'))
         own.cluster.voterLists.push({ by: own.name, at, voters });
       if (voters !== undefined && event.kind === 'members' && log.profile?.leaderLogsMembers === true)
         own.cluster.leaderLists.push({ by: own.name, at, voters });

@@ -17,7 +17,7 @@ import {
   type LeaderLossStatement,
   type LossDiagnosis,
 } from './leaderReport.ts';
-import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, electionAttempts } from './leaderLosses.ts';
+import { type LeaderLoss, findLeaderlessEvidence, findLeaderLosses, findWaitingLines, electionAttempts } from './leaderLosses.ts';
 import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isStepDownLogged } from './lossEvidence.ts';
 import * as members from './missingMembers.ts';
@@ -234,16 +234,14 @@ function hasOldLeaderStood({ evidence, old, noticed, until }: plain.LeaderLossFa
  * Returns whether an intended leader change caused an outage. A stop or a transfer justifies an election or two. Shutting down
  * the whole cluster isn't an outage, since no member is left waiting for a leader.
  */
-function causedOutage(
-  { evidence, states, next, noticed, until, timeout }: plain.LeaderLossFacts,
-  { withoutLeaderMs }: LeaderlessPeriod,
-): boolean {
+function causedOutage(context: plain.LeaderLossFacts, { withoutLeaderMs }: LeaderlessPeriod): boolean {
+  const { evidence, states, next, noticed, until, timeout } = context;
   // If a filter has removed the successor's candidacy, it has removed its win too.
   if (noticed.kind === 'takesOver' && evidence.all('stands').length === 0 && evidence.all('won').length === 0) return false;
   // A sealed Vault waits without logging anything.
   if (next === undefined && states.absencesBetween(until, until).some(({ state }) => state === 'sealed')) return true;
   const limit = plain.TOLERATED_LEADERLESS_TIMEOUTS * timeout;
-  const waiting = findLeaderlessEvidence(evidence, noticed.latest + limit, until).filter(
+  const waiting = findWaitingLines(evidence, context, noticed.latest + limit).filter(
     ({ by, at }) => !['stopped', 'sealed'].includes(states.absenceAt(by, at)?.state ?? ''),
   );
   const all = states.membersAt(noticed.at);
@@ -259,7 +257,7 @@ function isFromLaterProcess({ evidence, old, noticed }: plain.LeaderLossFacts, {
 
 /** Returns the reasons that the nodes gave during a change whose cause is in doubt. */
 function statedReasonsFor(
-  { evidence, old, next, from, until, quorumLost }: plain.LeaderLossFacts,
+  { evidence, states, old, next, noticed, from, until, quorumLost }: plain.LeaderLossFacts,
   { cause, certain, went }: LossDiagnosis,
 ): LeaderLossStatement[] {
   if (certain || (cause === 'disturbed' && evidence.parts.profile.logsSparsely === true)) return [];
@@ -274,8 +272,18 @@ function statedReasonsFor(
     old !== undefined &&
     (kind === 'missingEntries' || kind === 'askedToStepDown') &&
     !(kind === 'missingEntries' ? whom : who).includes(old.leader);
+  // The shutdown of a member that was back before the loss belongs to an earlier change.
+  const isOver = ({ kind, whom, at }: LeaderLossStatement): boolean =>
+    kind === 'peerStopping' &&
+    whom.length > 0 &&
+    whom.every(
+      (member) =>
+        member !== old?.leader &&
+        evidence.find('start', at, noticed.at, member).length > 0 &&
+        states.absenceAt(member, noticed.at) === undefined,
+    );
   return findStatedReasons(evidence, since, until)
-    .filter((each) => !isUnrelated(each))
+    .filter((each) => !isUnrelated(each) && !isOver(each))
     .filter(({ kind }) => !went.some((each) => each.kind === kind) && (kind !== 'noMajority' || quorumLost === undefined));
 }
 
@@ -315,7 +323,7 @@ function electionStatements(context: plain.LeaderLossFacts, { went, cause }: Los
   const candidacies =
     rounds.length > 0
       ? rounds
-      : findLeaderlessEvidence(evidence, since, until)
+      : findWaitingLines(evidence, context, since)
           .filter(({ kind }) => kind !== 'leaderless')
           .slice(0, 1);
   const outcome =
@@ -350,8 +358,11 @@ function electionStatements(context: plain.LeaderLossFacts, { went, cause }: Los
   const isAfterElection = evidence.parts.profile.logsSparsely === true && end?.kind === 'quorumLost' && end.at > until;
   const isGivingUp = isAfterElection || end?.kind === 'follower' || end?.kind === 'missed' || end?.kind === 'deposed';
   const gaveUp = isGivingUp && isStepDownLogged(context) ? end : undefined;
+  const unanswered = (leader === undefined ? [] : evidence.find('noContact', from, end?.latest ?? until, leader)).filter(
+    ({ by, peer, latest }) => !evidence.find('linkUp', latest + 1, noticed.at - 1, by).some((line) => line.peer === peer),
+  );
   return [
-    ...buildLeaderLossStatement('noContact', leader === undefined ? [] : evidence.find('noContact', from, end?.latest ?? until, leader)),
+    ...buildLeaderLossStatement('noContact', unanswered),
     ...buildLeaderLossStatement('quorumLost', [end?.kind === 'quorumLost' && !isAfterElection ? end : undefined]),
     ...buildLeaderLossStatement('missed', byTimer, { whom: leader === undefined ? [] : [leader] }),
     ...buildLeaderLossStatement('lostLeader', unexplained),

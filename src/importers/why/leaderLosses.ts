@@ -62,6 +62,21 @@ export function findLeaderlessEvidence(evidence: EvidenceIndex, from: LogTimeMs,
     : evidence.find(['asks', 'link'], from, to, by).filter(({ kind, detail }) => kind === 'asks' || detail === 'asCandidate');
 }
 
+/**
+ * Returns the lines from `from` on that show members waiting for the next leader. If that leader's election isn't logged, it may be known
+ * only because a member lost it, and that member's last lines are about the following outage.
+ */
+export function findWaitingLines(evidence: EvidenceIndex, { next, until }: LeaderLoss, from: LogTimeMs): LossEvidenceLine[] {
+  const nextLoss = next === undefined || isElectionLogged(next) ? undefined : next.proof;
+  return findLeaderlessEvidence(evidence, from, until).filter(({ by, at }) => by !== nextLoss?.by || at < nextLoss.at);
+}
+
+/** Returns the last time at which the outage may be said to last. A successor whose election isn't logged may have led long before. */
+export function endOfKnownOutage(evidence: EvidenceIndex, loss: LeaderLoss): LogTimeMs {
+  if (loss.next === undefined || isElectionLogged(loss.next)) return loss.until;
+  return findWaitingLines(evidence, loss, loss.noticed.at).at(-1)?.latest ?? loss.noticed.latest;
+}
+
 /** Returns one candidacy per election attempt, counting a pre-vote and the real vote that follows it as one. */
 export function electionAttempts(candidacies: readonly LossEvidenceLine[]): LossEvidenceLine[] {
   const attempts: LossEvidenceLine[] = [];
@@ -110,7 +125,10 @@ function lossAtStart(evidence: EvidenceIndex, next: LeaderTenure | undefined, is
   if (noticed === undefined) return undefined;
   // etcd and hashicorp/raft write their first configuration in term 1, and MongoDB elects its first primary in it.
   const firstTerm = evidence.parts.profile.product === 'mongodb' ? 1 : 2;
-  const isFirst = (next?.term ?? Infinity) <= firstTerm || evidence.find('start', -Infinity, noticed.latest).length > 0;
+  const hadLeader = items.some(({ detail }) => detail === 'leaderDisconnected' || detail === 'leaderStopping');
+  // Another member's start may be the old leader's restart.
+  const hasStarted = evidence.find('start', -Infinity, noticed.latest, noticed.by).length > 0;
+  const isFirst = hasStarted || (!hadLeader && (next?.term ?? Infinity) <= firstTerm);
   if (next !== undefined && isFirst && until - noticed.at < STARTING_TIMEOUTS * evidence.electionTimeout.ms) return undefined;
   // Earlier problems belong to this period without a leader, unless members answered each other in between.
   const first = evidence.find('heard', -Infinity, noticed.at - 1).length > 0 ? noticed : (items[0] ?? noticed);

@@ -19,7 +19,7 @@ import {
   TOLERATED_LEADERLESS_TIMEOUTS,
 } from './explicitCauses.ts';
 import { lineBeforeLateStepDown } from './lateReports.ts';
-import { electionAttempts, findLeaderlessEvidence } from './leaderLosses.ts';
+import { electionAttempts, endOfKnownOutage, findLeaderlessEvidence } from './leaderLosses.ts';
 import {
   type ElectionDelay,
   isSlow,
@@ -353,9 +353,12 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   }
   // If the new leader is the first sign of the loss, the wait may have had any length.
   if (evidence.parts.profile.logsSparsely === true && noticed === next?.proof) return null;
+  // A successor whose election isn't logged may have won at once.
+  const isLong = (end: LogTimeMs): boolean => end - noticed.at > TOLERATED_LEADERLESS_TIMEOUTS * timeout;
+  if (isLong(until) && !isLong(endOfKnownOutage(evidence, context))) return null;
   // If the leader's restart is the first sign of the loss, no line shows what happened before it.
   const isUnwitnessed = context.old?.end?.kind === 'start' && context.old.end.at <= until && context.missed.length === 0;
-  if (until - noticed.at <= TOLERATED_LEADERLESS_TIMEOUTS * timeout)
+  if (!isLong(until))
     return next === undefined || skipped.length > 0
       ? null
       : { cause: 'none', ...base, certain: context.old !== undefined && !isUnwitnessed && context.possibleStart === undefined };
@@ -373,14 +376,16 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
  * A member that was missing when the leader lost its majority is part of the loss. Any other only delayed the election.
  */
 export function missingMemberStatements(
-  { evidence, states, noticed, from, until, quorumLost, leader, absent, possibleStart }: LeaderLossFacts,
+  context: LeaderLossFacts,
   { who, cause }: LossDiagnosis,
   missing: readonly MemberStateSpan[],
   delay: ElectionDelay | null,
 ): LeaderLossStatement[] {
+  const { evidence, states, noticed, from, until, quorumLost, leader, absent, possibleStart } = context;
   // Followers notice a dead leader only after a timeout.
   const lostAt = Math.min(noticed.at, missing.find(({ member, state }) => member === leader && state === 'down')?.from ?? Infinity);
-  const isLossNoticedLate = lostAt === noticed.at && (possibleStart !== undefined || (cause === 'stalled' && who.includes(leader ?? '')));
+  const isLossNoticedLate =
+    lostAt === noticed.at && (leader === undefined || possibleStart !== undefined || (cause === 'stalled' && who.includes(leader)));
   // A NATS leader doesn't log that it lost its majority, so only the diagnosis shows that.
   const isByOthers = (cause === 'ended' || cause === 'stopped') && noticed.by === leader && !who.includes(leader);
   const stepDown = quorumLost ?? (isByOthers ? noticed : undefined);
@@ -418,12 +423,13 @@ export function missingMemberStatements(
     return (isWaiting && last.at >= from ? last.at : noticed.at) - 1000;
   };
   // If members die together, none of them logs it, and only their restarts show it.
+  const outageEnd = endOfKnownOutage(evidence, context);
   const restarts = states
     .membersAt(noticed.at)
     .filter((member) => leader !== undefined && member !== leader && !who.includes(member))
     .flatMap((member) => states.spansOf(member, restartsSince(member), until))
     .flatMap(({ state, end }): LeaderLossStatement[] =>
-      state === 'unknown' && end?.kind === 'restarted' && end.at <= until
+      state === 'unknown' && end?.kind === 'restarted' && end.at <= outageEnd
         ? [{ ...end, kind: 'alsoRestarted', isAboutDelay: isSlow(delay) }]
         : [],
     );

@@ -37,12 +37,16 @@ function lateTimeouts({ evidence, leader, old, noticed }: LeaderLossFacts): Loss
 const statedBy = (evidence: EvidenceIndex, member: string, reason: StatedReason, from: number, to: number): LossEvidenceLine[] =>
   evidence.find('stated', from, to, member).filter(({ detail }) => detail === reason);
 
+/** Returns whether the logs begin with a member being asked to take over. Only a leader that is running and in reach can ask that. */
+const beginsWithTakeover = ({ evidence, old, noticed }: LeaderLossFacts): boolean =>
+  old === undefined && evidence.find('takesOver', noticed.at - SAME_EVENT_MS, noticed.latest, noticed.by).length > 0;
+
 /** Cause rule: another member reports that the leader was shutting down. */
-const diagnoseReportedShutdown: LeaderLossCauseDetector = ({ evidence, leader, noticed, missed }) => {
-  const lines = [
-    ...evidence.find('peerStopping', noticed.at - SAME_EVENT_MS, noticed.latest + 3 * SAME_EVENT_MS).filter(({ peer }) => peer === leader),
-    ...missed.filter(({ detail }) => detail === 'leaderStopping'),
-  ];
+const diagnoseReportedShutdown: LeaderLossCauseDetector = (context) => {
+  const { evidence, noticed, missed } = context;
+  const reports = evidence.find('peerStopping', noticed.at - SAME_EVENT_MS, noticed.latest + 3 * SAME_EVENT_MS);
+  const leader = beginsWithTakeover(context) ? reports[0]?.peer : context.leader;
+  const lines = [...reports.filter(({ peer }) => peer === leader), ...missed.filter(({ detail }) => detail === 'leaderStopping')];
   if (leader === undefined || lines.length === 0) return undefined;
   // To drain a node, RabbitMQ stops only its queues.
   const asked = statedBy(evidence, leader, 'askedToStepDown', noticed.at - SHUTDOWN_MS, noticed.latest + SAME_EVENT_MS);
@@ -79,7 +83,9 @@ const diagnoseHandOver: LeaderLossCauseDetector = ({ evidence, leader, old, noti
 
 /** Returns whether the old leader stepped down during the election that replaced it, so that it was running and in reach until then. */
 const isUnseated = ({ old, next }: LeaderLossFacts): boolean =>
-  old?.end?.kind === 'follower' && next?.proof.kind === 'won' && Math.abs(next.proof.at - old.end.at) < SAME_EVENT_MS;
+  (old?.end?.kind === 'follower' || old?.end?.kind === 'deposed') &&
+  next?.proof.kind === 'won' &&
+  Math.abs(next.proof.at - old.end.at) < SAME_EVENT_MS;
 
 /** Cause rule: the leader stepped down because a change of members left it out. */
 const diagnoseLeaderRemoved: LeaderLossCauseDetector = ({ evidence, leader, noticed }) => {
@@ -225,8 +231,9 @@ const diagnoseLeaderUnheard: LeaderLossCauseDetector = (context) => {
 };
 
 /** Cause rule: a leader that lost its majority, or a member without a known leader, couldn't reach the others. This is never certain. */
-const diagnosePeersUnheard: LeaderLossCauseDetector = ({ links, quorumLost, old, noticed, timeout }) => {
-  if (old !== undefined && quorumLost === undefined) return undefined;
+const diagnosePeersUnheard: LeaderLossCauseDetector = (context) => {
+  const { links, quorumLost, old, noticed, timeout } = context;
+  if ((old !== undefined && quorumLost === undefined) || beginsWithTakeover(context)) return undefined;
   const errors = links.filter(
     ({ by, at }) =>
       by === (quorumLost ?? noticed).by && (quorumLost === undefined ? Math.abs(at - noticed.at) <= 3 * timeout : at <= quorumLost.at),
