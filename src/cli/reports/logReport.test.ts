@@ -117,3 +117,9 @@ describe('@raft lines', () => {
     expect(text).not.toContain('No line shows a new leader');
   });
 });
+
+it('doesn’t count a node once for each of its Raft groups', () => {
+  const win = '@raft {"n": "S1", "role": "leader", "term": 1}\n';
+  expect(report(win)).toContain('Read 1 file, 1 line, 1 node.');
+  expect(report(`@raft {"test": "A"}\n${win}@raft {"test": "B"}\n${win}`)).toContain('Read 1 file, 4 lines, 2 Raft groups.');
+});

@@ -61,10 +61,12 @@ export function formatLogCheckSummary(
   explained = trace,
 ): string {
   const lineCount = trace.files.reduce((sum, { lineStarts }) => sum + lineStarts.length - 1, 0);
+  const groupCount = new Set(trace.lanes.map(({ cluster }) => cluster)).size;
   const sizes = [
     countWithNoun(trace.files.length, 'file'),
     countWithNoun(lineCount, 'line'),
-    ...(trace.lanes.length > 0 ? [countWithNoun(trace.lanes.length, 'node')] : []),
+    // A node has a lane in each of its Raft groups.
+    ...(groupCount > 1 ? [countWithNoun(groupCount, 'Raft group')] : groupCount === 1 ? [countWithNoun(trace.lanes.length, 'node')] : []),
   ];
   const section = (title: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : ['', style.bold(`${title}:`), ...lines];
