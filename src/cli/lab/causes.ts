@@ -2,7 +2,7 @@
 // truncation or a restart. Each function returns undefined if the run doesn't show its cause.
 
 import { acknowledgedDespiteMismatch } from './consistencyCheck.ts';
-import { type Cause, hasEntry, type History, listed, type Step, step } from './history.ts';
+import { type Cause, hasEntry, type History, listed, type ServerState, type Step, step } from './history.ts';
 
 /** The first moment at which a server's commit index covered an entry, and the entry's term in that server's log. */
 export interface Commit {
@@ -12,9 +12,11 @@ export interface Commit {
   readonly term: number | null;
 }
 
-export function firstCommitOf(history: History, index: number): Commit | undefined {
-  for (const [moment, line, { commit, log }] of history.replay())
-    if (commit >= index && log.length >= index) return { moment, server: line.n, index, term: log[index - 1] ?? null };
+/** @param counts selects the commits by the server's state, since a broken run can commit several entries at one index */
+export function firstCommitOf(history: History, index: number, counts: (state: ServerState) => boolean = () => true): Commit | undefined {
+  for (const [moment, line, state] of history.replay())
+    if (state.commit >= index && state.log.length >= index && counts(state))
+      return { moment, server: line.n, index, term: state.log[index - 1] ?? null };
   return undefined;
 }
 
@@ -149,16 +151,34 @@ export function unelectedLeader(history: History, leader: string, term: number, 
   const replies = history.lines
     .slice(0, moment)
     .flatMap(({ n, recv }) => (n === leader && recv?.type === 'RequestVoteReply' ? [recv] : []));
-  const voters = new Set([leader, ...replies.flatMap((reply) => (reply.ok === true && reply.term === term ? [reply.from ?? ''] : []))]);
+  // A follower that takes a late reply for a vote may never have been a candidate in this term.
+  const hasOwnVote =
+    history.all(
+      ({ n, vote, role, send }, state) =>
+        n === leader &&
+        state.term === term &&
+        (vote === leader || role === 'candidate' || (send?.type === 'RequestVote' && send.term === term)),
+      moment,
+    ).length > 0;
+  const voters = new Set([
+    ...(hasOwnVote ? [leader] : []),
+    ...replies.flatMap((reply) => (reply.ok === true && reply.term === term ? [reply.from ?? ''] : [])),
+  ]);
   if (voters.size >= history.majority || replies.some(({ ok }) => ok === undefined)) return undefined;
+  const received = history.lines.findLastIndex(({ n, recv }, i) => i < moment && n === leader && recv?.type === 'RequestVoteReply');
+  const last = history.lines[received]?.recv;
+  const isStale = last?.ok === true && (last.term ?? term) < term && history.stateAt(leader, received).term === term;
+  const votes =
+    voters.size === 0
+      ? 'no vote, not even its own'
+      : `only the votes of ${listed([...voters].toSorted())}: ${voters.size} of ${history.servers.length}`;
   return {
     happened: [
+      ...(isStale
+        ? [step`${leader} received the vote of ${last.from} for term ${last.term}${history.when(received)}, when it was in term ${term}.`]
+        : []),
       step`${leader} made itself leader of term ${term}${history.when(moment, 'role')}.`,
-      history.stepAt(
-        moment,
-        `In that term it had only the votes of ${listed([...voters].toSorted())}: ${voters.size} of ${history.servers.length}.`,
-        'role',
-      ),
+      history.stepAt(moment, `In that term it had ${votes}.`, 'role'),
     ],
     cause: history.cause(moment, 'role'),
   };

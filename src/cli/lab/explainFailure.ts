@@ -53,11 +53,12 @@ export function explainFailure(history: History, end: EndRecord | undefined, rea
   };
 }
 
-function processDied(history: History, { message, panic }: TestOutput): Finding {
+function processDied(history: History, { message, panic, lastLine }: TestOutput): Finding {
+  const quote = lastLine === undefined ? '' : ` The last line of output was “${lastLine}”.`;
   const cause = panic?.stack ?? [];
   const text =
     panic === undefined
-      ? (message ?? 'Something called os.Exit or log.Fatal, or killed the process.')
+      ? (message ?? `Something called os.Exit or log.Fatal, or killed the process.${quote}`)
       : `${panic.text}${inParentheses(cause)}`;
   return {
     kind: panic === undefined ? 'exit' : 'panic',
@@ -82,18 +83,25 @@ function appliedOutOfOrder(history: History): Finding | undefined {
     const expected = before === undefined ? (isFirstLife ? 1 : apply) : (history.lines[before]?.apply ?? 0) + 1;
     if (isSnapshot || apply === expected) continue;
     const what = history.lines[before ?? -1]?.isSnapshot ? 'a snapshot up to entry' : 'entry';
+    const installed = history.lines.findLastIndex(
+      (line, i) => i > (before ?? -1) && i < moment && line.n === n && line.recv?.type === 'InstallSnapshot',
+    );
+    const skipsSnapshot = apply > expected && installed >= 0;
     return {
       kind: 'applyOrder',
       title: `${n} applied entry ${apply} when entry ${expected} was due.`,
       expected: APPLY_RULE,
       happened: [
         ...(before === undefined ? [] : [step`${n} applied ${what} ${expected - 1}${history.when(before, 'apply')}.`]),
+        ...(skipsSnapshot ? [step`${n} received InstallSnapshot${history.when(installed)}, but sent no snapshot on applyCh.`] : []),
         step`${n} applied entry ${apply}${history.when(moment, 'apply')}.`,
       ],
-      cause: history.cause(moment, 'apply'),
+      cause: skipsSnapshot ? [] : history.cause(moment, 'apply'),
       moment,
       entry: { index: expected, node: n },
-      matters: 'The service skips or repeats commands. Two goroutines that both send on applyCh are a common reason.',
+      matters: skipsSnapshot
+        ? 'The service misses the commands in the snapshot. An installed snapshot must reach applyCh before any later entry.'
+        : 'The service skips or repeats commands. Two goroutines that both send on applyCh are a common reason.',
     };
   }
   return undefined;

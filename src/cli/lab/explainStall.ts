@@ -4,7 +4,7 @@
 import { formatMsAsSeconds } from '../../base/numberFormat.ts';
 import { countWithNoun, pluralize } from '../../i18n/en/nouns.ts';
 import { parseCallStack } from '../../importers/formats/raftLine.ts';
-import { type Finding, hasEntry, type History, inParentheses, listed, type ServerState, step } from './history.ts';
+import { type Finding, hasEntry, type History, inParentheses, listed, type ServerState, type Step, step } from './history.ts';
 import type { Reading } from './reading.ts';
 import { type EndRecord, serverName } from './recording.ts';
 import type { LabTraceLine } from './traceLines.ts';
@@ -131,12 +131,30 @@ function noLeader({ history, now, recent, span }: Ending): Finding | undefined {
         `${lastBallot.n} received the votes of a majority in term ${lastBallot.recv?.term}, but didn’t become leader.`,
       ),
     );
-  else if (refused.length > 0) happened.push(step`The last refusal was${history.when(refused.at(-1), 'send')}.`);
-  return { ...base, happened, cause: granted.length === 0 ? history.cause(refused.at(-1), 'send') : [] };
+  else happened.push(...describeRefusal(history, refused.at(-1)));
+  // The line that returns a refusal is rarely the wrong one.
+  return { ...base, happened, cause: [] };
+}
+
+/** Describes the last refused vote, and says if the voter hadn't used its vote. */
+function describeRefusal(history: History, moment: number | undefined): Step[] {
+  const line = history.lines[moment ?? -1];
+  if (moment === undefined || line === undefined) return [];
+  const refusal = step`The last refusal was${history.when(moment, 'send')}.`;
+  const { term } = history.stateAt(line.n, moment);
+  const requestTerm = history.lines.findLast(({ send }) => `${send?.id}r` === line.send?.id)?.send?.term ?? 0;
+  const votes = history.all(({ n, role, send }, state) => {
+    const isVote = role === 'candidate' || send?.type === 'RequestVote' || (send?.type === 'RequestVoteReply' && send.ok === true);
+    return n === line.n && isVote && (send?.term ?? state.term) === requestTerm;
+  }, moment);
+  if (term > requestTerm || requestTerm === 0 || votes.length > 0) return [refusal];
+  const advice = 'Check that a new term clears votedFor, and how the logs are compared.';
+  return [refusal, history.stepAt(moment, `${line.n} had voted for no one in that term. ${advice}`)];
 }
 
 function refusingFollower({ history, now, recent, endMs }: Ending): Finding | undefined {
   const requestTerms = new Map(history.lines.map(({ send }) => [`${send?.id}r`, send?.term ?? 0]));
+  const hasLogs = history.lines.some(({ log }) => log !== undefined);
   for (const { name, log } of now) {
     // It is right to refuse a leader of an earlier term.
     const replies = recent(
@@ -152,10 +170,15 @@ function refusingFollower({ history, now, recent, endMs }: Ending): Finding | un
     if (endMs - first.t < STUCK_MS || endMs - last.t > STUCK_MS) continue;
     const tried = refusals.flatMap((moment) => history.lines[moment]?.send?.prevIndex ?? []);
     const [from, to] = [tried.reduce((a, b) => Math.max(a, b), 0), tried.at(-1)];
-    const progress =
-      from === to
-        ? `The leader still tried previous index ${to}: either it doesn’t back up, or the follower refuses a request that matches.`
-        : `The leader’s previous index had only come down from ${from} to ${to}. The lab’s tests need it to back up a term at a time.`;
+    const firstAtLastIndex = history.lines[refusals.find((moment) => history.lines[moment]?.send?.prevIndex === to) ?? -1];
+    const hasStopped = from === to || endMs - (firstAtLastIndex?.t ?? endMs) >= STUCK_MS;
+    const reason =
+      hasLogs && (to ?? 0) > log.length
+        ? `, although the log of ${name} ends at ${log.length}.`
+        : ': either it doesn’t back up, or the follower refuses a request that matches.';
+    const progress = hasStopped
+      ? `The leader still tried previous index ${to}${reason}`
+      : `The leader’s previous index had only come down from ${from} to ${to}. The lab’s tests need it to back up a term at a time.`;
     const request = history.lines.findLastIndex(({ send }) => `${send?.id}r` === last.send?.id);
     const leaderLog = now.find((state) => state.name === last.send?.to)?.log ?? [];
     const differs = leaderLog.findIndex((term, i) => term !== null && log[i] !== null && log[i] !== term) + 1;

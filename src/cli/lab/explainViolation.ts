@@ -12,7 +12,7 @@ import {
   votesForOlderLog,
 } from './causes.ts';
 import { changedDespiteMismatch } from './consistencyCheck.ts';
-import { type Cause, type Finding, type History, step } from './history.ts';
+import { type Cause, type Finding, hasEntry, type History, type Step, step } from './history.ts';
 
 /** The kinds of violation that end a run. The others can be harmless, or can't occur in a lab's trace. */
 export type LabViolation = Extract<LogViolation, { readonly kind: (typeof EXPLAINED_KINDS)[number] }> | TermViolation;
@@ -111,13 +111,15 @@ function explain(violation: LabViolation, scene: Scene, last: number): Explanati
 
 function twoLeaders({ term, leaders: [first, second] }: Of<'twoLeaders'>, { history, moments: [one = 0, two = 0] }: Scene): Explanation {
   const found = unelectedLeader(history, second, term, two) ?? unelectedLeader(history, first, term, one) ?? forgottenTerm(history, two);
+  const causes = found?.happened ?? [];
+  const unlessTold = (win: Step): Step[] => (causes.some(({ moment }) => moment === win.moment) ? [] : [win]);
   return {
     title: `${first} and ${second} both led term ${term}.`,
     expected: 'A term has at most one leader, elected by a majority (§5.2).',
     happened: [
-      step`${first} became leader of term ${term}${history.timeOf(one, 'role')}.`,
-      ...(found?.happened ?? []),
-      step`${second} led the same term${history.timeOf(two, 'role')}.`,
+      ...unlessTold(step`${first} became leader of term ${term}${history.timeOf(one, 'role')}.`),
+      ...causes,
+      ...unlessTold(step`${second} led the same term${history.timeOf(two, 'role')}.`),
     ],
     cause: found?.cause ?? [],
     matters: 'Both accept commands, so one index and term can stand for two commands, and followers can’t tell them apart.',
@@ -190,7 +192,7 @@ function leaderLacks({ term, index, lanes }: Of<'leaderLacks'>, scene: Scene): E
   const { history } = scene;
   const leader = scene.lanes[lanes[1]] ?? '';
   const [elected = 0] = history.all((line, state) => line.n === leader && line.role === 'leader' && state.term === term);
-  const commit = firstCommitOf(history, index);
+  const commit = firstCommitOf(history, index, (state) => state.term < term);
   const early = commit && earlyCommit(history, commit);
   const found: Cause | undefined =
     early ??
@@ -213,7 +215,8 @@ function leaderLacks({ term, index, lanes }: Of<'leaderLacks'>, scene: Scene): E
 
 function removesCommitted({ lane, index }: Of<'removesCommitted'>, { history, moments, lanes }: Scene): Explanation {
   const removed = moments.at(-1) ?? 0;
-  const commit = firstCommitOf(history, index);
+  const entryTerm = history.stateAt(lanes[lane] ?? '', removed - 1).log[index - 1] ?? null;
+  const commit = firstCommitOf(history, index, (state) => hasEntry(state, index, entryTerm));
   const early = commit && earlyCommit(history, commit);
   const found = early ?? requestFromNonLeader(history, removed);
   const { log } = history.stateAt(lanes[lane] ?? '', removed);
@@ -229,6 +232,6 @@ function removesCommitted({ lane, index }: Of<'removesCommitted'>, { history, mo
     happened: (commit?.moment ?? 0) < removed ? [...committed, ...steps] : [...steps, ...committed],
     ...blame(found ?? { cause: history.cause(removed, 'log') }),
     entry: { index, node: lanes[lane] ?? '' },
-    matters: 'The leader counted this copy. With fewer than a majority of copies, a server without the entry can be elected.',
+    matters: 'A committed entry must stay on a majority of the servers. With fewer copies, a server without the entry can be elected.',
   };
 }

@@ -29,6 +29,12 @@ describe('the cause of a violation', () => {
     expect(summary(elected().accept(0, 1, 1).commit(0, 1, 300).elect(2, 2, 1).judge())).toEqual(['leaderLacks', 300]);
   });
 
+  it('is a replaced leader’s commit, also if the new leader has committed another entry there before', () => {
+    const run = elected().accept(0, 1, 1).elect(2, 2, 1).accept(2, 2, 1).replicate(2, 1, 2, 1).commit(2, 1).commit(0, 1, 300).judge();
+    expect(run.finding?.cause[0]?.line).toBe(300);
+    expect(text(run)).toContain('Only S0 had stored that entry');
+  });
+
   it('is the append that a restart has lost', () => {
     const run = restart(stored().commit(0, 1), 1, 1, [0]).elect(2, 2, 1).judge();
     expect(text(run)).toMatch(/S1 stored entry 1.*\nIt restarted without the entry/);
@@ -36,6 +42,21 @@ describe('the cause of a violation', () => {
 
   it('is the change of role, if the leader lacks votes', () => {
     expect(summary(elected().campaign(2, 1).lead(2, 1, 77).judge())).toEqual(['twoLeaders', 77]);
+  });
+
+  it('is a vote from an earlier term, for a leader that didn’t even vote for itself', () => {
+    const run = new RunScript().campaign(2, 1);
+    run.call(2, 1, 'RequestVote', { Term: 1 }, { Term: 1, VoteGranted: true }, () => run.set(1, { term: 1, vote: 2 }).elect(0, 2, 2));
+    expect(
+      text(run.lead(2, 2, 77).judge())
+        .split('\n')
+        .slice(1),
+    ).toEqual([
+      'S0 became leader of term 2 at 0.000 s.',
+      'S2 received the vote of S1 for term 1 at 0.000 s, when it was in term 2.',
+      'S2 made itself leader of term 2 at 0.000 s (raft.go:77).',
+      'In that term it had no vote, not even its own.',
+    ]);
   });
 
   it('is the line that cleared a vote', () => {
@@ -223,7 +244,10 @@ describe('"failed to reach agreement"', () => {
   it('finds that no one asks for votes, or that all votes are refused', () => {
     expect(text(stall(new RunScript().add({ is: 'getState', n: 0, term: 0, isLeader: false })))).toContain('none asked for a vote');
     const refused = new RunScript().campaign(0, 1).call(0, 1, 'RequestVote', { Term: 1 }, { VoteGranted: false });
-    expect(summary(stall(refused))).toEqual(['noLeader', 9]);
+    expect(summary(stall(refused))).toEqual(['noLeader', undefined]);
+    expect(text(stall(refused))).toMatch(/\(raft.go:9\)\.\nS1 had voted for no one in that term\. Check/);
+    refused.campaign(2, 2).campaign(0, 2).call(0, 2, 'RequestVote', { Term: 2 }, { VoteGranted: false });
+    expect(text(stall(refused))).not.toContain('had voted for no one');
   });
 
   it('finds a candidate that ignores its majority', () => {
@@ -240,6 +264,14 @@ describe('"failed to reach agreement"', () => {
     const run = stored();
     for (const index of [9, 8, 7, 6]) run.wait(500).call(0, 2, 'AppendEntries', { Term: 1, PrevLogIndex: index }, { Success: false });
     expect(text(run.judge('one(1) failed to reach agreement'))).toMatch(/^S2 kept refusing.*from 9 to 6/s);
+  });
+
+  it('finds a leader that backed up once, and then stayed beyond the follower’s log', () => {
+    const run = stored();
+    for (const index of [9, 2, 2, 2]) run.wait(500).call(0, 2, 'AppendEntries', { Term: 1, PrevLogIndex: index }, { Success: false });
+    expect(text(run.judge('one(1) failed to reach agreement'))).toContain(
+      'still tried previous index 2, although the log of S2 ends at 0.',
+    );
   });
 
   it('doesn’t count the refusals of an earlier term’s leader', () => {
@@ -283,6 +315,14 @@ it.for([
   ['unexpected index 4', 'The test failed: unexpected index 4'],
 ])('titles the finding after the test’s error %j if no cause is found', ([message, title]) => {
   expect(stored().judge(message).finding).toMatchObject({ kind: 'testFailed', title });
+});
+
+it('blames no send on applyCh for the entries that an installed snapshot has skipped', () => {
+  const skip = (run: RunScript) => run.add({ is: 'apply', n: 2, index: 10, at: 'raft.go:7 apply' }).judge('apply out of order');
+  expect(summary(skip(stored()))).toEqual(['applyOrder', 7]);
+  const run = skip(stored().call(0, 2, 'InstallSnapshot', { Term: 1 }, { Term: 1 }));
+  expect(summary(run)).toEqual(['applyOrder', undefined]);
+  expect(text(run)).toContain('S2 received InstallSnapshot at 0.000 s, but sent no snapshot on applyCh.');
 });
 
 describe('"apply out of order" after a restart', () => {

@@ -28,6 +28,7 @@ export interface JudgedRun {
   /** The test's own message, if it failed. */
   readonly testMessage: string | undefined;
   readonly labgob: readonly string[];
+  readonly warning: string | undefined;
   /** Undefined if the test didn't fail and no property was violated. `invariant` is the name of the violated one. */
   readonly finding: (Finding & { readonly invariant?: string }) | undefined;
 }
@@ -42,10 +43,10 @@ export function judgeRun(test: string, raw: Recording, output: TestOutput): Judg
   const trace = formatTrace(test, history.lines, testPassed);
   const found =
     firstViolation(trace, history) ?? (testPassed || testSkipped ? undefined : explainFailure(history, recording.end, reading, output));
-  const { labgob = [] } = output;
+  const { labgob = [], warning } = output;
   const finding = found && withLabgobMessages(found, labgob);
   const endMs = recording.end?.t ?? history.lines.at(-1)?.t ?? 0;
-  return { reading, trace, testPassed, testSkipped, endMs, testMessage: testPassed ? undefined : output.message, labgob, finding };
+  return { reading, trace, testPassed, testSkipped, endMs, testMessage: testPassed ? undefined : output.message, labgob, warning, finding };
 }
 
 function firstViolation(text: string, history: History): JudgedRun['finding'] {

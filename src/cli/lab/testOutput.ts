@@ -9,17 +9,26 @@ export interface TestOutput {
   readonly message?: string;
   /** The errors and warnings of the lab's encoder. */
   readonly labgob?: readonly string[];
+  /** The only warning of the lab's tests, which doesn't fail them. */
+  readonly warning?: string;
+  /** The last line that the program printed, without the `log` package's time. */
+  readonly lastLine?: string;
   /** `stack` has the frames in the student's files. */
   readonly panic?: { readonly text: string; readonly stack: readonly SourcePosition[] };
 }
 
 const MAX_MESSAGE_LENGTH = 300;
+const TERM_WARNING = 'warning: term changed even though there were no failures';
 
 export function parseTestOutput(output: string, checkout: Pick<Checkout, 'folder' | 'testerFiles'>): TestOutput {
   const lastMatch = (pattern: RegExp): string | undefined => [...output.matchAll(pattern)].at(-1)?.[1];
   const message = lastMatch(/(apply error: .*)/g) ?? lastMatch(/^Fatal: (.*)/gm) ?? lastMatch(/^ {4,}\w+\.go:\d+: (.*)/gm);
   const panic = /^(?:panic|fatal error): .*/m.exec(output);
+  const printed = output.trimEnd();
+  const lastLine = printed.slice(printed.lastIndexOf('\n') + 1).replace(/^\d{4}\/\d\d\/\d\d [\d:.]+ |^=== RUN .*/, '');
   return {
+    ...(output.includes(TERM_WARNING) && { warning: TERM_WARNING }),
+    ...(lastLine !== '' && { lastLine: escapeAndTruncate(lastLine, MAX_MESSAGE_LENGTH) }),
     ...(message !== undefined && { message: escapeAndTruncate(message, MAX_MESSAGE_LENGTH) }),
     ...(panic !== null && {
       panic: {

@@ -36,3 +36,10 @@ it('quotes labgob even if the tests pass', () => {
   expect(formatLabResult(result, style)).toContain('labgob warning: x');
   expect(buildLabJson(result)).toMatchObject({ labgob: ['labgob warning: x'] });
 });
+
+it('repeats the warning of a test that passes', () => {
+  const result = { goVersion: '', isVirtualTime: true, fields: {}, tally: new LabTally(), failure: undefined };
+  result.tally.add({ ...new RunScript().judge(), warning: 'warning: x', test: 'TestA', number: 1, outputFile: '' });
+  expect(formatLabResult(result, style)).toContain('TestA: warning: x');
+  expect(buildLabJson(result)).toMatchObject({ warnings: ['TestA: warning: x'] });
+});

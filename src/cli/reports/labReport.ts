@@ -23,15 +23,18 @@ export class LabTally {
   /** For each field, the first observation that contradicted its reading. */
   readonly conflicts = new Map<CheckedField, string>();
   readonly labgob = new Set<string>();
+  /** The warnings of the tests themselves, each after its test's name. */
+  readonly warnings = new Set<string>();
   runs = 0;
 
   get isAllSkipped(): boolean {
     return this.passed.size === 0 && this.skipped.size > 0;
   }
 
-  add({ test, reading, finding, testSkipped, labgob }: FinishedRun): void {
+  add({ test, reading, finding, testSkipped, labgob, warning }: FinishedRun): void {
     this.runs += 1;
     for (const message of labgob) this.labgob.add(message);
+    if (warning !== undefined) this.warnings.add(`${test}: ${warning}`);
     const counts = testSkipped ? this.skipped : this.passed;
     if (finding === undefined) counts.set(test, (counts.get(test) ?? 0) + 1);
     for (const name of CHECKED_FIELDS) {
@@ -118,7 +121,7 @@ export function formatLabResult(result: LabResult, style: AnsiTextStyles): strin
     ...(skips === 0 ? [] : [`Skipped: ${listed([...tally.skipped.keys()])}.`]),
     ...(unused.length === 0 ? [] : [`No run confirmed the ${listed(unused)} ${noun}, so rules that need ${pronoun} weren’t checked.`]),
     ...doubts,
-    ...[...tally.labgob].map(style.yellow),
+    ...[...tally.labgob, ...tally.warnings].map(style.yellow),
   ];
 }
 
@@ -188,6 +191,7 @@ export function buildLabJson(result: LabResult): object {
     passed: Object.fromEntries(tally.passed),
     skipped: Object.fromEntries(tally.skipped),
     labgob: [...tally.labgob],
+    warnings: [...tally.warnings],
     failure: failure === undefined ? null : buildFailureJson(failure),
   };
 }
