@@ -111,3 +111,15 @@ it('two different entries that nodes consider committed at one index are both sh
   const { frame } = state();
   expect(frame.nodes.map((node) => entryCommitStatus(frame, node, 1))).toEqual(['believed', 'believed', 'believed']);
 });
+
+it('doesn’t stop at a withheld violation while a comparison hides the lesson', async () => {
+  const [, lesson, step, at] = questions.find(([, { id }, , index]) => id === 'why-agree-at-all' && index === 4) ?? expect.unreachable();
+  const segment = simulateLessonSegment(step.run, step.at, step.until);
+  expect(segment.broken).not.toEqual([]);
+  await page.openSavedRun(lessonStepToSavedRun({ lesson, at, segment, shown: 'outcome' }));
+  page.first.store.setState({ isStoryHidden: true });
+  page.play();
+  while (page.store.getState().playing && state().frame.hidesConclusions) await bench.frame(FRAME_MS);
+  await waitForEngines();
+  expect(state().frame.eventCount).toBeGreaterThanOrEqual(segment.to);
+});

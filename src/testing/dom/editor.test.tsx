@@ -8,7 +8,7 @@ import { openUrlHash } from '../../ui/app/routes/routes.ts';
 import { CodeFileMenu } from '../../ui/features/editor/CodeFileMenu.tsx';
 import { editorStore } from '../../ui/state/editor/editorStore.ts';
 import { codeRunningOnNode } from '../../ui/state/editor/runningCode.ts';
-import { codeFileOpener, leaveEditor, linkToSource, openEditor, resetSource } from '../../ui/state/editor/openEditor.ts';
+import { codeFileOpener, leaveEditor, linkToSource, openEditor, resetSource, showWatchedFile } from '../../ui/state/editor/openEditor.ts';
 import { openExercise } from '../../ui/state/editor/openExercise.ts';
 import { getTestRunner } from '../../ui/state/editor/testResults.ts';
 import * as files from '../../ui/state/files.ts';
@@ -153,6 +153,19 @@ it('doesn’t play an exercise’s demonstration run behind Explore', async () =
   showOverlayPage(null);
   await settleAfter(getTestRunner(page).showDemoRun(false));
   expect(page.store.getState().playing).toBe(true);
+});
+
+it('closes Explore to show a watched file for the first time, but not when that file changes', async () => {
+  const { page } = await openEditorAt();
+  for (const [version, shown] of [
+    ['first', 'run'],
+    ['second', 'explore'],
+  ] as const) {
+    const code = `${WHOLE_RAFT}// The ${version} version.\n`;
+    showOverlayPage('explore');
+    await settleAfter(showWatchedFile(page, 'mine.js', code));
+    expect([screenStore.getState(), editorStore.getState().text]).toEqual([shown, code]);
+  }
 });
 
 it('leads from the file menu to the exercises and back', async () => {
