@@ -55,6 +55,18 @@ it('a RabbitMQ log that names its own node in a removal is still that node’s l
   expect(change).toMatchObject({ cause: 'members', from: 'r1', to: 'r2' });
 });
 
+it('a RabbitMQ follower that catches up isn’t a reason for the loss of its leader', () => {
+  const line = (second: number, text: string) => `2027-01-05 10:00:${second}.000000+00:00 [info] <0.1.0> queue 'q' in vhost '/': ${text}\n`;
+  const log =
+    line(10, 'detected a new leader {q,r1@h} in term 3') +
+    line(20, 'follower did not have entry at 5 in 3. Requesting {q,r1@h} from 4') +
+    line(30, 'Leader monitor down with noconnection') +
+    line(31, 'candidate -> leader in term: 4');
+  const [change] = importNamedTexts([['r2@h.log', log]]).why[0]?.changes ?? [];
+  expect(change?.from).toBe('r1@h');
+  expect(change?.went.map(({ kind }) => kind)).not.toContain('missingEntries');
+});
+
 describe('a hand-over to a Vault server that is known only from its own loss, 43 s later', () => {
   const handOver = () => explain('vault-step-down').report.changes.find(({ cause }) => cause === 'moved');
 

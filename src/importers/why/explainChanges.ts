@@ -267,11 +267,9 @@ function statedReasonsFor(
       : old !== undefined && isElectionLogged(old)
         ? Math.max(from, old.proof.latest + 1)
         : from;
-  // Catching up with the new leader, or the drain of another node, says nothing about the old leader.
-  const isUnrelated = ({ kind, who, whom }: LeaderLossStatement): boolean =>
-    old !== undefined &&
-    (kind === 'missingEntries' || kind === 'askedToStepDown') &&
-    !(kind === 'missingEntries' ? whom : who).includes(old.leader);
+  // A follower that catches up, or the drain of another node, doesn't say why a leader was lost.
+  const isUnrelated = ({ kind, who }: LeaderLossStatement): boolean =>
+    old !== undefined && (kind === 'missingEntries' || (kind === 'askedToStepDown' && !who.includes(old.leader)));
   // The shutdown of a member that was back before the loss belongs to an earlier change.
   const isOver = ({ kind, whom, at }: LeaderLossStatement): boolean =>
     kind === 'peerStopping' &&
