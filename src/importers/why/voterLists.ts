@@ -1,6 +1,6 @@
 /**
- * Looks up who could vote at some time, from the configurations that etcd, MongoDB or a program logs. Each member has its own history, because
- * an etcd that starts replays every configuration that the cluster has had.
+ * Looks up who could vote at some time, from the configurations that etcd, MongoDB or a program logs. Each member has its own
+ * history, because an etcd that starts replays every configuration that the cluster has had.
  */
 import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
