@@ -67,6 +67,10 @@ it('a RabbitMQ follower that catches up isn’t a reason for the loss of its lea
   expect(change?.went.map(({ kind }) => kind)).not.toContain('missingEntries');
 });
 
+it('a Vault leader that refuses connections throughout the election was probably down, even if it is back a second later', () => {
+  expect(explain('vault-killed-and-restarted').change).toMatchObject({ cause: 'ended', certain: false, to: 'v2' });
+});
+
 describe('a hand-over to a Vault server that is known only from its own loss, 43 s later', () => {
   const handOver = () => explain('vault-step-down').report.changes.find(({ cause }) => cause === 'moved');
 

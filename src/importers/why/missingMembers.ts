@@ -223,7 +223,10 @@ export const diagnoseLeaderDown: LeaderLossCauseDetector = (context) => {
     // The signal of a shutdown can appear after the loss if the leader's clock is ahead.
     if (each.state !== 'down')
       return (each.state === 'stopped' || (each.state === 'unknown' && each.end !== null)) && each.from <= noticed.latest;
-    if (each.end?.kind === 'returned' && (each.until < noticed.latest + 2 * timeout || context.quorumLost !== undefined)) return false;
+    const refusedUntilElection =
+      next !== undefined && each.until > until && each.evidence.some(({ kind, at }) => kind === 'refused' && at < until);
+    const isBrief = each.until < noticed.latest + 2 * timeout && !refusedUntilElection;
+    if (each.end?.kind === 'returned' && (isBrief || context.quorumLost !== undefined)) return false;
     // A leader that stepped down was still running then.
     if (each.from >= (context.quorumLost?.at ?? Infinity)) return false;
     const wasOpen = wasOpenAtLoss(context, each) || each.evidence.some(({ kind, at }) => kind === 'crashed' && at > noticed.latest);
