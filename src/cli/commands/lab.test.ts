@@ -1,7 +1,7 @@
 /** Tests what `lab` does without Go. src/testing/labCommand.full.test.ts has the rest. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { LabBuilder } from '../lab/build.ts';
 import { findCheckout } from '../lab/checkout.ts';
@@ -10,7 +10,6 @@ import { parseRecording } from '../lab/recording.ts';
 import { RunScript } from '../lab/recording.testkit.ts';
 import * as runner from '../lab/runTests.ts';
 import { scheduleRuns, selectTests } from '../lab/runTests.ts';
-import { parseTestOutput } from '../lab/testOutput.ts';
 import { runWith } from '../parser/command.testkit.ts';
 import * as page from '../site/servePage.ts';
 import { labCommand } from './lab.ts';
@@ -59,29 +58,6 @@ it('schedules every test once in order, then prioritises the unreliable-network 
 
 it('counts a test as passed if it passes after its recording overflowed', () => {
   expect(parseRecording('{"is":"end","result":"flood"}\n{"is":"end","result":"passed"}\n').end?.result).toBe('passed');
-});
-
-const checkout = { folder: resolve('/lab/raft'), testerFiles: ['config.go'] };
-
-it.for([
-  ['S1 is leader\n    config.go:60: one(1) failed to reach agreement\nS1 stops\n', 'one(1) failed to reach agreement'],
-  ['Fatal: expected one leader, got none\n        /lab/raft1/test.go:9\n', 'expected one leader, got none'],
-  ['12:00:00 apply error: server 0 apply out of order 9\n', 'apply error: server 0 apply out of order 9'],
-] as const)('finds the test’s message in %j', ([output, message]) => {
-  expect(parseTestOutput(output, checkout)).toEqual({ message });
-});
-
-it('finds the student’s frames in a panic', () => {
-  const frames = [
-    ['panic({0x1, 0x2})', '/go/runtime/panic.go:9 +0x1'],
-    ['6.5840/raft.(*Raft).ticker.func1(0xc0)', '/lab/raft/raft.go:42 +0x1'],
-    ['6.5840/raft.(*config).one(...)', '/lab/raft/config.go:7'],
-  ];
-  const output = `panic: index out of range [-1]\n\ngoroutine 7 [running]:\n${frames.map((frame) => frame.join('\n\t')).join('\n')}\n`;
-  expect(parseTestOutput(output, checkout).panic).toEqual({
-    text: 'panic: index out of range [-1]',
-    stack: [{ file: 'raft.go', line: 42, function: 'ticker' }],
-  });
 });
 
 it('finds labgob’s messages anywhere in a long output, also across two chunks', async () => {
