@@ -267,7 +267,10 @@ describe('the lab command', { timeout }, () => {
     const result = lab(dir, ['Snapshots'], { onInterrupt: (listener) => ((interrupt = listener), () => undefined) });
     await expect.poll(() => readdirSync(started), { timeout }).toHaveLength(1);
     interrupt();
-    expect((await result).code).toBe(130);
+    expect(await result).toMatchObject({
+      code: 130,
+      stderr: expect.stringContaining('Interrupted. 0 of 1 run passed. Running TestSnapshots') as string,
+    });
     expect(() => process.kill(Number(readdirSync(started)[0]), 0)).toThrow('ESRCH');
   });
 });

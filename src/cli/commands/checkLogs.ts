@@ -23,10 +23,11 @@ import {
   type OversizedLogs,
   findFullLogRange,
 } from '../../session/importedLogs/fileRanges.ts';
+import { separateLabReport } from '../../session/importedLogs/lab/labFiles.ts';
 import { inspectLogFile, type InspectedLogFile, loadLogSources, loadWithSurroundings } from '../../session/importedLogs/sources.ts';
 import { listFilesRecursively, openSliceableFile } from '../io/fileSlices.ts';
 import { displayFileName, emptyFileError, toFileUsageError } from '../io/files.ts';
-import { shellQuoted, resolveUserPath } from '../io/invocation.ts';
+import { LAUNCH_COMMAND, shellQuoted, resolveUserPath } from '../io/invocation.ts';
 import { runWithProgress, type Terminal } from '../io/terminal.ts';
 import { checkLiveLogs } from '../live/checkLiveLogs.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
@@ -80,11 +81,13 @@ export const checkLogsCommand = defineCommand(
     if (operands.length === 0) throw new ArgumentError('Name the log files to check.');
     validateOptions(options);
     if (options.follow) return exitCodeOf(await followLogs(operands, options, terminal));
-    const { trace, explained } = await readFiles(operands, options, terminal);
+    const files = await inspectFiles(operands, options, terminal);
+    const { trace, explained } = await readFiles(files, options, terminal);
     const warnings = trace.warnings.map((warning) => logImporterWords.trouble(trace, warning));
     if (trace.files.every(({ told }) => told === 0) && explained.why.length === 0)
       throw new UsageError([...warnings, NOTHING_READ].join('\n'));
     for (const warning of warnings) printError(`note: ${warning}`);
+    await noteSavedFailure(files, operands, terminal);
     if (explained !== trace) printError(`note: ${SURROUNDINGS_READ}`);
     else if ((options.from ?? options.to) !== undefined && trace.why.length > 0) printError(`note: ${ONLY_RANGE_READ}`);
     const verdicts = runWithProgress(checkImportedTrace(trace), terminal, (share) => `Checking: ${Math.floor(100 * share)} %`);
@@ -128,12 +131,11 @@ async function followLogs(
   return outcome;
 }
 
-/** Returns the trace to check, and the one whose report on leaders to show. They differ only for a range. */
-async function readFiles(
+async function inspectFiles(
   names: readonly string[],
-  { format, expression, from, to }: OptionValues<typeof OPTIONS>,
+  { format, expression }: OptionValues<typeof OPTIONS>,
   terminal: Terminal,
-): Promise<{ readonly trace: ImportedTrace; readonly explained: ImportedTrace }> {
+): Promise<InspectedLogFile[]> {
   const choice = expression === undefined ? (format === undefined ? {} : { format }) : { expression };
   const files: InspectedLogFile[] = [];
   for (const name of names) {
@@ -147,6 +149,24 @@ async function readFiles(
       throw toFileUsageError(name, 'read', error);
     }
   }
+  return files;
+}
+
+/** Quotes the report that `lab` or `test` saved with a failed run. Its failure, such as a stall, may break no rule that is checked here. */
+async function noteSavedFailure(files: readonly InspectedLogFile[], operands: readonly string[], { printError }: Terminal): Promise<void> {
+  const { lab } = await separateLabReport(files.map(({ name, blob }) => ({ name, size: blob.size, slice: blob.slice.bind(blob) })));
+  if (lab === null || !('report' in lab)) return;
+  const title = escapeAndTruncate(lab.report.title.replace(/^“(.*)”$/, '$1'), 200);
+  const command = [LAUNCH_COMMAND, ...operands.map(shellQuoted)].join(' ');
+  printError(`note: This run failed, as its report says: “${title}” The checks here may not find that. To see the report: ${command}`);
+}
+
+/** Returns the trace to check, and the one whose report on leaders to show. They differ only for a range. */
+async function readFiles(
+  files: readonly InspectedLogFile[],
+  { from, to }: OptionValues<typeof OPTIONS>,
+  terminal: Terminal,
+): Promise<{ readonly trace: ImportedTrace; readonly explained: ImportedTrace }> {
   const range = await chosenRange(files, from, to);
   const taken = await loadLogSources(files, range);
   if ('offered' in taken) throw new UsageError(tooLargeMessage(taken));

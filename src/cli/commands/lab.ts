@@ -66,12 +66,15 @@ export const labCommand = defineCommand(
   async (parsed, context) => {
     const { options } = parsed;
     const checkout = runFileOperation(options.dir ?? '.', 'read', findCheckout);
+    const progress = new LabProgressLine(context.now);
     const result = await withWorkspace(context, (workspace) => {
-      const progress = new LabProgressLine(context.now);
       const timer = setInterval(() => context.progress(progress.describe(), LOG_PROGRESS_EVERY_MS), 500);
       return runLab(checkout, workspace, parsed, context, progress).finally(() => clearInterval(timer));
     });
-    if (result === undefined) return EXIT_CODES.interrupted;
+    if (result === undefined) {
+      if (progress.total !== undefined) context.printError(`Interrupted. ${progress.describe()}.`);
+      return EXIT_CODES.interrupted;
+    }
     context.print(options.json ? `${JSON.stringify(buildLabJson(result), null, 2)}\n` : joinLines(formatLabResult(result, context.style)));
     const { failure } = result;
     if (failure !== undefined) await showFailedRun([failure.traceFile, failure.reportFile], options, context);
