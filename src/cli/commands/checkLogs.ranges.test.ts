@@ -1,5 +1,5 @@
 /** Compares the answers for a range of real logs, or for a damaged copy, with those for the whole logs. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, sep } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -91,4 +91,12 @@ it('a range crosses midnight in logs without dates, one of which begins after it
     { firstLine: 1, lines: 1 },
     { firstLine: 2, lines: 2 },
   ]);
+});
+
+it('says that only the range lacks the name of a log’s writer', async () => {
+  const read = (node: string) => readFileSync(new URL(`../../importers/samples/systems/rabbitmq4/${node}.log`, import.meta.url), 'utf8');
+  const files = ['n1', 'n2', 'n3'].map((node): NamedText => [`server-${node}.txt`, read(node)]);
+  const { notes } = await check(files, '--from', '05:21:00', '--to', '05:21:45');
+  expect(notes).toMatch(/no line in the range names the node that wrote this log.* Start the range/);
+  expect(notes).toContain('No violation, if each log is from the node that was inferred.');
 });

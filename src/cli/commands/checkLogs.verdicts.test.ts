@@ -1,5 +1,5 @@
 // Tests the last line and exit code of `check-logs`: a violation is printed last, and no check passes without evidence.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -152,4 +152,18 @@ it('lists forced recoveries, and the changes in a second cluster', async () => {
     forcedRecoveries: [{ name: 'n1', twoClusters: true }],
     why: { changes: [{ cause: 'stopped' }, { forcedBy: 'n1' }] },
   });
+});
+
+it('quotes the failure in a saved lab report, which the checks of its trace may not find', async () => {
+  const trace = `@raft {"test":"TestA","report":"TestA.report.json"}\n${leads('S1', 1)}`;
+  const sample = new URL('../../session/importedLogs/lab/samples/TestOldLeaderReturns.report.json', import.meta.url);
+  const report = { ...(JSON.parse(readFileSync(sample, 'utf8')) as object), traceBytes: trace.length, title: 'No entry was applied.' };
+  const { code, said } = await judge(trace, JSON.stringify(report, null, 2));
+  expect(code).toBe(0);
+  expect(said).toContainEqual(expect.stringMatching(/^note: This run failed, .*“No entry was applied\.” .* raft-playground /));
+});
+
+it('gives the reason for a missing verdict, and not an unrelated file that was skipped', async () => {
+  const { outcome, said } = await judge(leads('S1', 3) + '@raft {"n":"S1","start":true,"term":0}\n', 'Notes\n');
+  expect([outcome, said.at(-1)]).toEqual(['undecided', expect.stringMatching(/^No verdict\. Monotone term: a node restarts in term 0\./)]);
 });

@@ -89,7 +89,9 @@ export function describeWarning(trace: Files, { kind, count, format, ms, archive
         return `${where} matches the expression, but not its group ${quoteForMessage(field)}${more}. Such lines aren’t checked.`;
       return `${where} could be from any of several nodes${more}, so such lines aren’t checked. Save a file for each node, or export with the host or pod.`;
     case 'writerInferred':
-      return `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;
+      return (trace.files[at.file]?.firstLine ?? 1) > 1
+        ? `${where}: no line in the range names the node that wrote this log, so it was inferred from the other logs. Start the range before that node’s start, or name the file after its host.`
+        : `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;
     case 'notText':
       return `${where} holds bytes that are no text${more}.`;
     case 'nulBytes':

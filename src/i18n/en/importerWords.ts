@@ -17,6 +17,7 @@ import {
   assumesInitialValue,
   clusterTitleOfViolation,
   firstLogViolation,
+  firstUnreadLines,
   mainDoubt,
   mayHoldSeveralRuns,
   hasForcedRecovery,
@@ -25,6 +26,7 @@ import {
   unreadInputWarnings,
 } from '../../importers/checks/coverage.ts';
 import type { ImportedTrace } from '../../importers/importedTrace.ts';
+import type { ImportWarning } from '../../importers/importWarnings.ts';
 import { type LogRegexError, LOG_REGEX_GROUP_NAMES } from '../../importers/formats/expression.ts';
 import { describeSuspicion, describeUnconfirmed, HOW_TO_PRINT_VOTERS } from './majorityWords.ts';
 import { describeWarning } from './importWarningWords.ts';
@@ -166,6 +168,13 @@ function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
   }
 }
 
+/** Says why the logs didn't pass. A warning is the reason if they have a gap, or if no check is `open`. */
+function describeMissingVerdict(trace: ImportedTrace, open: LogCheckVerdict | undefined, warning: ImportWarning | undefined): string {
+  const hasGap = firstUnreadLines(trace).some(Number.isFinite);
+  if (open !== undefined && !hasGap) return `${checks[open.check]}: ${verdict(trace, open)}`;
+  return warning === undefined ? '' : describeWarning(trace, warning);
+}
+
 function describeUnreadOperation(trace: ImportedTrace): string {
   const first = trace.operations.find(({ what }) => what.of === 'unread');
   return first === undefined ? '' : ` The first is ${describeClientCall(first)} (${formatLineRef(trace, first.asked)}).`;
@@ -260,16 +269,19 @@ function summary(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): st
   const open = verdicts.filter(
     (each) => each.result === 'undecided' || (each.check === 'linearizability' && each.result === 'unasked' && trace.operations.length > 0),
   );
-  const [lost] = unreadInputWarnings(trace);
-  const cause =
-    lost !== undefined ? describeWarning(trace, lost) : open[0] === undefined ? '' : `${checks[open[0].check]}: ${verdict(trace, open[0])}`;
+  const unread = unreadInputWarnings(trace);
+  const skipped = unread.find(({ kind }) => kind !== 'writerInferred');
+  const cause = describeMissingVerdict(trace, open[0], skipped ?? unread[0]);
   const doubt = mainDoubt(verdicts);
   const isOnlyHistory = trace.events.length === 0 && trace.operations.length > 0;
   const answers = {
     violated: '',
-    undecided: `No verdict. ${cause}`,
+    undecided: `No verdict. ${cause.replace(': Not decided: ', ': ')}`,
     unchecked: 'No rule could be checked: these lines say too little.',
-    partial: `No violation in the lines that were read, but not all were. ${cause}`,
+    partial:
+      skipped === undefined && unread.length > 0
+        ? `No violation, if each log is from the node that was inferred. ${cause}`
+        : `No violation in the lines that were read, but not all were. ${cause}`,
     holds: isOnlyHistory
       ? `The history is linearizable${assumesInitialValue(verdicts) ? ' only if a register didn’t start empty' : ''}.`
       : `No violation of the ${held.length === 1 ? 'one rule' : `${held.length} rules`} that could be checked.`,
