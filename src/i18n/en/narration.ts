@@ -266,6 +266,11 @@ function describeFault(fault: FaultResult): Outcome {
       return describeGivingUp(fault.node, fault.reason);
     case 'membersChanged':
       return describeMemberChange(fault);
+    case 'changeLost':
+      return [
+        say`${node(fault.node)}’s change of members can no longer be committed.`,
+        say`${node(fault.node)} put it in entry ${index(fault.index)}. A newer leader has committed a log without it.`,
+      ];
   }
 }
 

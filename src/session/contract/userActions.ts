@@ -75,6 +75,8 @@ export interface TrackedCommand {
   readonly hadCuts: boolean;
   /** The last change of members to be committed after the command. It may have been requested earlier. */
   readonly memberChange?: TrackedMemberChange;
+  /** The change of members that was found, after the command, to be impossible to commit. */
+  readonly lostChange?: ChangeEntry;
   /** For each node, the last snapshot that it has installed after the command. */
   readonly snapshots?: Readonly<Record<NodeId, InstalledSnapshot>>;
 }
@@ -85,6 +87,11 @@ export interface InstalledSnapshot {
   readonly from: NodeId;
   readonly index: LogIndex;
   readonly sent: EventId | null;
+}
+
+/** The first entry that the leader `node` appended for a change of members. */
+export interface ChangeEntry extends EntryPosition {
+  readonly node: NodeId;
 }
 
 /** A change of members whose final configuration was committed in `event`. */

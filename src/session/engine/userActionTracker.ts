@@ -6,7 +6,7 @@ import { termAt } from '../../raft/log.ts';
 import type { ActiveConfig, NodeId, Term } from '../../raft/types.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { ReadonlyNodeView, TraceEvent } from '../../trace/event.ts';
-import type { EntryPosition, TrackedWrite, UserActions } from '../contract/userActions.ts';
+import type { ChangeEntry, EntryPosition, TrackedWrite, UserActions } from '../contract/userActions.ts';
 
 const MAX_WRITES = 3;
 
@@ -19,9 +19,19 @@ export interface UserActionTracking extends UserActions {
   readonly hasCuts: boolean;
   /** The last committed configuration that isn't joint. Null until a node has one. */
   readonly members: ActiveConfig | null;
+  /** The latest change that a leader has begun since `members` was committed. */
+  readonly change: (ChangeEntry & { readonly isLost: boolean }) | null;
 }
 
-export const noUserActions: UserActionTracking = { writes: [], latest: null, leader: null, ledTerm: 0, hasCuts: false, members: null };
+export const noUserActions: UserActionTracking = {
+  writes: [],
+  latest: null,
+  leader: null,
+  ledTerm: 0,
+  hasCuts: false,
+  members: null,
+  change: null,
+};
 
 /**
  * Returns the state after `event`, which is `before` itself if nothing has changed.
@@ -33,7 +43,7 @@ export function trackUserActions(
   simulation: Simulation,
   committed: EntryPosition | null,
 ): UserActionTracking {
-  let { writes, latest, leader, ledTerm, hasCuts, members } = before;
+  let { writes, latest, leader, ledTerm, hasCuts, members, change } = before;
   const { commandsDone: number, observed } = simulation;
   const { command } = event;
   // Stalls and the requests of automatic clients are command events too, but the simulation doesn't count them.
@@ -61,6 +71,8 @@ export function trackUserActions(
     latest = { ...latest, memberChange: { ...newMembers, before: members.config, event: event.id, steppedDown } };
   }
   members = newMembers ?? members;
+  change = newMembers === null && members !== null ? trackChange(change, view, members) : null;
+  if (latest !== null && change?.isLost === true && change !== before.change) latest = { ...latest, lostChange: change };
   const message = event.message?.message;
   if (latest !== null && message?.type === 'InstallSnapshot' && event.notes.some(({ what }) => what === 'snapshotInstalled')) {
     const snapshot = { node: view.id, from: message.from, index: message.lastIncludedIndex, sent: event.cause };
@@ -74,9 +86,20 @@ export function trackUserActions(
     latest === before.latest &&
     leader === before.leader &&
     ledTerm === before.ledTerm &&
+    change === before.change &&
     newMembers === null
     ? before
-    : { ...before, writes, latest, leader, ledTerm, hasCuts, members };
+    : { ...before, writes, latest, leader, ledTerm, hasCuts, members, change };
+}
+
+/** Follows the entry of a change. It is lost once a node whose last configuration is `members` has committed an entry of a later term. */
+function trackChange(change: UserActionTracking['change'], { id, node }: ReadonlyNodeView, members: ActiveConfig): typeof change {
+  if (node === null) return change;
+  const { configIndex: index, currentTerm: term, commitIndex, log, role } = node;
+  if (role === 'leader' && index > members.index && termAt(log, index) === term && term > (change?.term ?? 0))
+    return { node: id, index, term, isLost: false };
+  const isLost = change?.isLost === false && index === members.index && (termAt(log, commitIndex) ?? 0) > change.term;
+  return isLost ? { ...change, isLost } : change;
 }
 
 /** Returns the node's configuration if it is committed, isn't joint, and is later than `known`. A new node's empty one doesn't count. */

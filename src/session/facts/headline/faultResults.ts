@@ -1,5 +1,5 @@
 // Describes the result of the user's latest command, if that was a fault or a repair: who has taken over, and who is catching up.
-// A change of members that was committed or given up since that command takes its place, and so does a handover that was given up.
+// A change of members that was committed, lost or given up since that command takes its place, and so does a handover that was given up.
 
 import type { RequestFailureReason } from '../../../raft/failureReasons.ts';
 import type { LogIndex, NodeId } from '../../../raft/types.ts';
@@ -18,7 +18,7 @@ import {
 import { displayedClusterMembership, membershipStatus } from '../members/memberFacts.ts';
 import { listPartitionGroups, partitionFromCuts } from '../partitionGroups.ts';
 import { reachablePeers } from '../../../trace/whoLeads.ts';
-import { type MemberChangeResult, memberChangeResult } from './memberChanges.ts';
+import { type LostMemberChange, lostMemberChange, type MemberChangeResult, memberChangeResult } from './memberChanges.ts';
 
 export type FaultResult =
   /** `down` is for a node that wasn't the leader, and `leaderDown` for a leader that has no successor yet. */
@@ -31,6 +31,7 @@ export type FaultResult =
   /** The leader `node` had accepted a change of members or a handover, and has abandoned it. */
   | { readonly kind: 'gaveUp'; readonly node: NodeId; readonly reason: GivingUpReason }
   | MemberChangeResult
+  | LostMemberChange
   | { readonly kind: 'tookOver'; readonly node: NodeId; readonly successor: NodeId }
   /** `side` is the smaller side if the cuts split the cluster cleanly in two, and otherwise null. */
   | { readonly kind: 'partitioned'; readonly side: readonly NodeId[] | null }
@@ -63,7 +64,8 @@ export function latestFaultResult(frame: Frame): FaultResult | null {
   const latest = frame.userActions?.latest ?? null;
   if (latest === null || !mayShowPredictions(frame)) return null;
   const { command, leader, successor } = latest;
-  const general = givenUpResult(frame, latest) ?? memberChangeResult(frame, latest) ?? lossResult(frame, latest);
+  const general =
+    givenUpResult(frame, latest) ?? memberChangeResult(frame, latest) ?? lostMemberChange(frame, latest) ?? lossResult(frame, latest);
   if (general !== null) return general;
   if (command.type === 'partition' || command.type === 'cut' || command.type === 'heal') {
     if (frame.cuts.length > 0) return { kind: 'partitioned', side: smallerSide(frame) };

@@ -4,7 +4,7 @@
 import { isJoint } from '../../../raft/configAt.ts';
 import type { ActiveConfig, NodeId } from '../../../raft/types.ts';
 import type { Frame } from '../../contract/frame.ts';
-import type { TrackedCommand, TrackedMemberChange } from '../../contract/userActions.ts';
+import type { ChangeEntry, TrackedCommand, TrackedMemberChange } from '../../contract/userActions.ts';
 import { currentLeader, highestCommittedIndex, mayShowPredictions } from '../clusterFacts.ts';
 import { type MembershipStatus, membershipStatus } from '../members/memberFacts.ts';
 
@@ -19,6 +19,10 @@ export interface MemberChangeResult extends TrackedMemberChange {
   readonly removed: readonly NodeId[];
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
+}
+
+export interface LostMemberChange extends ChangeEntry {
+  readonly kind: 'changeLost';
 }
 
 /** Returns null if the leader's configuration is committed or joint. */
@@ -37,4 +41,13 @@ export function memberChangeResult(frame: Frame, { memberChange }: TrackedComman
   const became = (status: MembershipStatus) =>
     frame.nodes.map(({ id }) => id).filter((id) => membershipStatus(config, id) === status && membershipStatus(before, id) !== status);
   return { ...memberChange, kind: 'membersChanged', removed: became('outside'), voters: became('voter'), learners: became('learner') };
+}
+
+/** Returns the change that was lost since the command, unless a later leader is making another. */
+export function lostMemberChange(frame: Frame, { lostChange }: TrackedCommand): LostMemberChange | null {
+  if (lostChange === undefined) return null;
+  const leader = currentLeader(frame);
+  const isChanging =
+    leader !== null && leader.currentTerm > lostChange.term && (isJoint(leader.config) || uncommittedConfig(frame) !== null);
+  return isChanging ? null : { ...lostChange, kind: 'changeLost' };
 }

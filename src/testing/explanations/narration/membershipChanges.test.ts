@@ -99,16 +99,31 @@ it('doesn’t say that a leader stepped down if it crashed and its successor fin
   expect(player.text.title).toBe('S2 was removed.');
 });
 
-it('never reports a change that a new leader overwrites', async () => {
+it('says when a change can no longer be committed, and not after the next command', async () => {
   const player = await Player.start();
   await player.give({ type: 'partition', groups: [['S2'], WITHOUT_LEADER.split(' ')] });
   await player.give(change('S2 S3 S4 S5'));
+  await waitUntil(player, () => player.page.state.frame.nodes.some(({ id, role }) => id !== 'S2' && role === 'leader'));
+  expect(player.text.title).not.toContain('no longer');
   await player.wait(1000);
+  expect(player.text.title).toBe('S2’s change of members can no longer be committed.');
+  expect(player.text.body).toContain('S2 put it in entry 2. A newer leader has committed a log without it.');
   expect(JSON.stringify(player.text)).not.toMatch(/removed|configuration is committed/);
   await player.give({ type: 'heal', links: null });
   await player.wait(1000);
   expect(player.page.node('S2').configIndex).toBe(0);
   expect(player.text.title).toBe('S2 has caught up.');
+});
+
+it('doesn’t call a change lost if only its last entry is, since the next leader appends that again', async () => {
+  const player = await Player.start();
+  await player.give(change('S2 S3 S4 S5'));
+  await waitForFinalEntry(player);
+  await player.give({ type: 'partition', groups: [['S2'], WITHOUT_LEADER.split(' ')] });
+  await waitUntil(player, () => {
+    expect(player.page.state.frame.userActions?.latest?.lostChange).toBeUndefined();
+    return player.text.title === 'S1 was removed.';
+  });
 });
 
 it('reports no outcome while a bug is switched on', async () => {

@@ -96,6 +96,11 @@ export class Witness {
     return [...(this.#prefixes.get(`${snapshotIndex} ${snapshotTerm}`) ?? []), ...entries];
   }
 
+  /** Every entry that was ever in a log. */
+  get entries(): Entry[] {
+    return [...this.#prefixes.values()].flatMap((log) => log.at(-1) ?? []);
+  }
+
   /** Returns the log in a node's memory, or on its disk if it is down. */
   logOf(id: string): readonly Entry[] {
     const { node, disk } = this.node(id);
