@@ -143,3 +143,16 @@ test('a notice stays above the prompt of the tool that cuts links', { tag: '@ful
   const cancel = await page.getByRole('button', { name: 'Cancel' }).boundingBox();
   expect((notice?.y ?? NaN) + (notice?.height ?? NaN)).toBeLessThanOrEqual(cancel?.y ?? NaN);
 });
+
+test('a narrow log cell shows a client’s sequence number whole or not at all', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  await playground.elect();
+  await page.getByRole('button', { name: 'More', exact: true }).tap();
+  await page.getByRole('menuitem', { name: 'Add client…' }).tap();
+  await page.getByRole('dialog', { name: 'Add a client' }).getByRole('button', { name: 'Add client' }).tap();
+  await playground.cluster.run(5000);
+  await view(page, 'Logs');
+  const label = page.getByText(/^t\d #\d\d$/).first();
+  await expect(label).toBeAttached();
+  expect(await label.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});
