@@ -45,7 +45,7 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
   // Any term that the logs skip may have had a leader.
   const coveredUntil = Math.min(skipped[0]?.before.at ?? Infinity, firstUnreportedElection(context));
   const loggedMs =
-    isAlone || diagnosis.went.some(({ kind }) => kind === 'mayStillLead')
+    isAlone || beginsWithPriorityTakeover(context) || diagnosis.went.some(({ kind }) => kind === 'mayStillLead')
       ? 0
       : Math.max(0, Math.min(blocked, coveredUntil, notYetElectedUntil(context)) - confirmedLoss(context, diagnosis, latest));
   // Without a next leader, the range has no real upper bound anyway, and only counts up to the end of the logs.
@@ -65,6 +65,12 @@ export function estimateLeaderlessPeriod(context: LeaderLossFacts, diagnosis: Lo
     leaderlessUntil: next === undefined && blocked >= noticed.at ? blocked : null,
     leaderless: longestLeaderless(context),
   };
+}
+
+/** Returns whether the first sign of the change is a campaign against a working primary, which leads on until it hears of the new term. */
+function beginsWithPriorityTakeover({ evidence, old, noticed }: LeaderLossFacts): boolean {
+  const reasons = evidence.find('stated', noticed.at - ORDER_MS, noticed.latest, noticed.by);
+  return old?.end !== noticed && reasons.some(({ detail }) => detail === 'higherPriority');
 }
 
 /** With these causes, no signal, request or closed connection dates the loss. */
