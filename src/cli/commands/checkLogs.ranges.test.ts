@@ -100,3 +100,8 @@ it('says that only the range lacks the name of a log’s writer', async () => {
   expect(notes).toMatch(/no line in the range names the node that wrote this log.* Start the range/);
   expect(notes).toContain('No violation, if each log is from the node that was inferred.');
 });
+
+it('a range that ends after the leader’s death has the outage, also if no line dates it', async () => {
+  const files = edited(recording('incidentExcerpts.txt', 'nats-leader-killed'), (text) => text.replaceAll(/^.*Client Closed\n/gm, ''));
+  expect((await check(files, '--from', '05:37:02', '--to', '05:37:06')).why.changes).toMatchObject([{ cause: 'ended' }]);
+});

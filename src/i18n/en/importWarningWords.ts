@@ -39,6 +39,11 @@ function describeRaftLineMistake(kind: 'misnamedField' | 'timeNotNumber' | 'time
   return `${quoteForMessage(field)} isn’t a field of @raft lines, so it wasn’t read${more}. Call it "${FIELDS_BY_PAPER_NAME.get(field)}".`;
 }
 
+function describeInferredWriter(isRange: boolean): string {
+  const remedy = isRange ? 'Start the range before that node’s start' : 'Include the lines of its start';
+  return `no line${isRange ? ' in the range' : ''} names the node that wrote this log, so it was inferred from the other logs. ${remedy}, or name the file after its host.`;
+}
+
 export function describeWarning(trace: Files, { kind, count, format, ms, archive, field, system, ...at }: ImportWarning): string {
   const where = formatLineRef(trace, at);
   const file = fileName(trace.files[at.file]?.name ?? '');
@@ -89,9 +94,7 @@ export function describeWarning(trace: Files, { kind, count, format, ms, archive
         return `${where} matches the expression, but not its group ${quoteForMessage(field)}${more}. Such lines aren’t checked.`;
       return `${where} could be from any of several nodes${more}, so such lines aren’t checked. Save a file for each node, or export with the host or pod.`;
     case 'writerInferred':
-      return (trace.files[at.file]?.firstLine ?? 1) > 1
-        ? `${where}: no line in the range names the node that wrote this log, so it was inferred from the other logs. Start the range before that node’s start, or name the file after its host.`
-        : `${where}: no line names the node that wrote this log, so it was inferred from the other logs. Include the lines of its start, or name the file after its host.`;
+      return `${where}: ${describeInferredWriter((trace.files[at.file]?.firstLine ?? 1) > 1)}`;
     case 'notText':
       return `${where} holds bytes that are no text${more}.`;
     case 'nulBytes':

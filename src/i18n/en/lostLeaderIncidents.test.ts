@@ -5,6 +5,7 @@ import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts'
 import { mostSevereLeaderReport } from '../../importers/why/severity.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 import { describeLeaderLossStatement } from './lostLeaderClauses.ts';
+import { openQuestion } from './lostLeaderQuestions.ts';
 
 const recordings = loadExcerpts('incidentExcerpts.txt');
 
@@ -80,5 +81,31 @@ describe('a hand-over to a Vault server that is known only from its own loss, 43
 
   it('isn’t explained by the later restarts and timeouts, or by a connection that had recovered', () => {
     expect(handOver()?.went.map(({ kind }) => kind)).toEqual(['led', 'handOverBegun', 'gaveUp', 'elected']);
+  });
+});
+
+describe('NATS', () => {
+  it('a killed leader is dated by the routes that it had opened', () => {
+    expect(words.headline(explain('nats-leader-killed').report)).toBe('n3’s process ended. No node led for 4.5 s.');
+  });
+
+  it('the wait counts from the kill, although a member reported it much later', () => {
+    expect(words.headline(explain('nats-two-killed').report)).toContain('No node leads as of the last line, 24 s later.');
+    const { change, statements } = explain('nats-five-stopped-frozen-killed');
+    expect(change?.delay).toMatchObject({ cause: 'unknown', certain: false });
+    expect(statements).toContain('n1 had been stopped for 6 s when the leader was lost.');
+  });
+
+  it('an outage of many seconds isn’t called a prompt election, or doubted', () => {
+    const [frozen, steppedDown] = [explain('nats-followers-frozen'), explain('nats-stepped-down')];
+    expect(frozen.change?.delay).toBeNull();
+    expect(openQuestion(frozen.report, frozen.change)?.text).toMatch(/^Why the nodes didn’t hear each other/);
+    expect(openQuestion(steppedDown.report, steppedDown.change)?.text).toMatch(/^Whether anything failed/);
+  });
+
+  it('a server isn’t among those to which it lost a connection', () => {
+    expect(words.headline(explain('nats-followers-stopped').report)).toContain(
+      'n2 lost a connection to 127.0.0.1:26221 and 127.0.0.1:26223.',
+    );
   });
 });

@@ -52,7 +52,8 @@ it('a removed NATS server is no voter, until it starts again', () => {
   const start = '[7000] 2026/12/31 13:00:20.000000 [INF] Starting nats-server\n';
   expect(votersOf(filesOf('natsShrunk'))).toBe(3);
   expect(votersOf(filesOf('natsShrunk').map(([name, text], i) => [name, i === 3 ? text + start : text]))).toBe(4);
-  expect(votersOf(filesOf('natsShrunk').slice(1))).toBe(3);
+  // Without n1's log, two voters are known. Were they all, the dead leader alone would explain the wait.
+  expect(explain(filesOf('natsShrunk').slice(1)).changes[0]?.delay).toBeNull();
 });
 
 it('a lost majority that took a recovery is reported, however soon that came', () => {
@@ -108,7 +109,7 @@ it('a NATS server that shares its host doesn’t lose a connection to itself', (
     '20.000000 [INF] 127.0.0.1:33994 - rid:7 - Router connection closed: Client Closed',
     '26.000000 [INF] Self is new JetStream cluster metadata leader',
   ].map((line) => `[1] 2026/12/31 13:00:${line}\n`);
-  expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to a node on its own host.');
+  expect(words.headline(explain([['n2.log', text.join('')]]))).toContain('n2 lost a connection to 127.0.0.1.');
 });
 
 it.each([0, 1])('a NATS leader that is cut off doesn’t report the loss of its successor, with %i logs missing', (missing) => {

@@ -97,9 +97,9 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
   timeouts: (_, program) => timeoutQuestion(program),
   certificate: () => CERTIFICATE_QUESTION,
   blocked: () => ({ text: 'What started that work. Look for timers and backups at that hour.', command: 'systemctl list-timers' }),
-  unknown: (_who, program, { went }) => ({
+  unknown: (_who, program, { went, withoutLeaderMs }) => ({
     text:
-      program === 'nats' && went.every(({ kind }) => kind === 'led' || kind === 'elected')
+      program === 'nats' && (withoutLeaderMs?.[0] ?? 0) < 1000 && went.every(({ kind }) => kind === 'led' || kind === 'elected')
         ? 'Whether anything failed. NATS may log only the new leader after a requested step-down, a recreated stream or consumer, or a short fault.'
         : 'Why the nodes didn’t hear each other. A short freeze, lost packets and a crash can all leave no line.',
   }),

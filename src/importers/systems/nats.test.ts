@@ -32,3 +32,19 @@ it('suspects a freeze if the leader notices its loss long after it was replaced'
     who: ['n1'],
   });
 });
+
+it.each([
+  ['one server is dialled again', ['20.000'], ['6223'], '127.0.0.1:6223'],
+  ['two are', ['20.000'], ['6222', '6223'], '127.0.0.1'],
+  ['two routes were closed', ['20.000', '20.001'], ['6223'], '127.0.0.1'],
+  ['it was closed too long before', ['19.000'], ['6223'], '127.0.0.1'],
+])('names the server of a closed incoming route only if it is the only candidate: %s', (_, closedAt, ports, peer) => {
+  const log = logOf('n1', [
+    ['11.000', WON],
+    ...closedAt.map((at, i) => [at, `127.0.0.1:4389${i} - rid:${i} - Router connection closed: Client Closed`] as const),
+    ...ports.map(
+      (port) => ['21.050', `Error trying to connect to route (attempt 1): dial tcp 127.0.0.1:${port}: connection refused`] as const,
+    ),
+  ]);
+  expect(importTexts(log).why[0]?.remarks.find(({ kind }) => kind === 'connectionClosed')?.whom).toEqual([peer]);
+});

@@ -22,14 +22,12 @@ const FIRST_EPHEMERAL_PORT = 32_768;
 /** @param name the other server, which only newer versions log */
 function closedRoute(host: string, port: string, reason: string, name: string): LineFacts {
   const address = `${host}:${port}`;
-  if (name === '' && Number(port) >= FIRST_EPHEMERAL_PORT) return { evidence: stated('connectionClosed', host).evidence };
+  const error = reason === 'Client Closed' ? 'closed' : reason === 'Stale Connection' ? 'timeout' : 'other';
+  if (name === '' && Number(port) >= FIRST_EPHEMERAL_PORT)
+    return { evidence: { kind: 'stated', detail: 'connectionClosed', peer: host, error } };
   return {
     endpoint: name !== '' && Number(port) < FIRST_EPHEMERAL_PORT ? { node: name, address } : undefined,
-    evidence: {
-      kind: 'link',
-      peer: name || address,
-      error: reason === 'Client Closed' ? 'closed' : reason === 'Stale Connection' ? 'timeout' : 'other',
-    },
+    evidence: { kind: 'link', peer: name || address, error },
   };
 }
 
@@ -142,6 +140,34 @@ function ignoreDuplicateRoutes(lines: readonly SystemLogLine[]): void {
   }
 }
 
+/** A server dials a lost route again after 1 to 1.1 s, and then every second. */
+const REDIAL_MS = [950, 1250] as const;
+/** Keeps a flood of closed routes from making the search quadratic. */
+const MAX_RECENT_ROUTES = 16;
+
+/** Names the other end of a closed incoming route, if that server is the only one that the log starts to dial again just after it. */
+function identifyClosedRoutes(lines: readonly SystemLogLine[]): void {
+  const lastErrors = new Map<string, SystemLogLine>();
+  const matches = new Map<SystemLogLine, string[]>();
+  let recent: SystemLogLine[] = [];
+  for (const line of lines) {
+    const { kind, detail, peer } = line.facts.evidence ?? {};
+    if (line.time === null || peer === undefined) continue;
+    recent = recent.filter((closed) => msBetween(closed, line) <= REDIAL_MS[1]).slice(-MAX_RECENT_ROUTES);
+    if (detail === 'connectionClosed') recent.push(line);
+    if (kind !== 'link') continue;
+    const previous = lastErrors.get(peer);
+    lastErrors.set(peer, line);
+    if (line.facts.connection !== undefined || (previous !== undefined && msBetween(previous, line) < 2 * REDIAL_MS[1])) continue;
+    const candidates = recent.filter(
+      (closed) => msBetween(closed, line) >= REDIAL_MS[0] && peer.startsWith(`${closed.facts.evidence?.peer}:`),
+    );
+    for (const closed of candidates) matches.set(closed, [...(matches.get(closed) ?? []), candidates.length === 1 ? peer : '']);
+  }
+  for (const [closed, [peer, other]] of matches)
+    if (peer !== '' && other === undefined) closed.facts = { evidence: { kind: 'link', peer, error: closed.facts.evidence?.error } };
+}
+
 /** A removed leader names the successor that it has chosen at once, although the election may take seconds. */
 function ignoreLeadersAfterRemoval(lines: readonly SystemLogLine[]): void {
   let isRemoved = false;
@@ -176,6 +202,7 @@ export const nats: SystemDefinition = {
   startupPattern: /Starting nats-server/,
   reviseLog(lines) {
     ignoreDuplicateRoutes(lines);
+    identifyClosedRoutes(lines);
     ignoreLeadersAfterRemoval(lines);
   },
   reviseGroup: mergeUneventfulConsumer,

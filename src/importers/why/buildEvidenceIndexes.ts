@@ -441,7 +441,9 @@ function resolvePeers(items: ClusterEvidence['items'], roster: MemberNameResolve
   for (const item of distinct) if (item.peer !== undefined && !mayNameClient(item)) item.peer = roster.resolveOrAdd(item.peer);
   for (const item of distinct) {
     if (item.peer === undefined || !mayNameClient(item)) continue;
-    const member = roster.resolve(item.peer);
+    const found = roster.resolve(item.peer);
+    // A closed connection may name only a host, which the writer can share with the other end.
+    const member = item.detail === 'connectionClosed' && found === item.by ? undefined : found;
     // The node may not be in this group, so the error is reported, but counts towards no member's state.
     if (member === undefined && item.kind === 'link' && hostsManyGroups === true)
       [item.kind, item.detail] = [

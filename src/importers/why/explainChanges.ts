@@ -154,9 +154,11 @@ function explainChange(given: plain.LeaderLossFacts): LeaderChange {
   const { file, line, by } = given.noticed;
   const isUnnoticed =
     given.noticed.kind === 'start' || (cause === 'ended' && given.evidence.find('start', gap.at, given.noticed.at, by).length > 0);
-  const outage = isUnnoticed ? { ...context, noticed: { file, line, by, at: gap.at, latest: gap.at } } : context;
+  // In sparse logs, the members may report a loss many seconds after the line that dates it.
+  const isReportedLate = given.evidence.parts.profile.logsSparsely === true && gap.isDated && gap.at < given.noticed.at;
+  const outage = isUnnoticed || isReportedLate ? { ...context, noticed: { file, line, by, at: gap.at, latest: gap.at } } : context;
   const missing = members.missingDuringOutage(outage);
-  const delay = members.explainElectionDelay(outage, missing);
+  const delay = members.explainElectionDelay(outage, missing, gap.withoutLeaderMs?.[1] ?? 0);
   const named = members.missingMemberStatements(outage, diagnosis, missing, delay);
   const went = [
     ...named,

@@ -265,11 +265,12 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   const isOfLeader = leader !== undefined && who.includes(leader);
   const gone = isOfLeader && cause === 'ended' ? findStatement('crashed', 'outOfMemory', 'outOfSpace', 'closed') : undefined;
   const { profile } = evidence.parts;
-  if (gone?.kind === 'closed' && profile.noticesClose === 'atOnce' && gone.at < until)
+  // No election finishes this soon after a crash, so the member must have noticed the closed connection late. Only RabbitMQ doesn't wait
+  // for a timer.
+  const isTooSoon = context.next !== undefined && until - (gone?.at ?? 0) < timeout / 2;
+  if (gone?.kind === 'closed' && profile.noticesClose === 'atOnce' && gone.at < until && (!isTooSoon || profile.product === 'rabbitmq'))
     return [Math.min(gone.at, noticed.at), Math.min(gone.at, noticed.latest)];
-  // No election finishes this soon after a crash, so the member must have noticed the closed connection late.
-  const isSeenLate =
-    gone?.kind === 'closed' && (profile.noticesClose === 'onNextRequest' || (context.next !== undefined && until - gone.at < timeout / 2));
+  const isSeenLate = gone?.kind === 'closed' && (profile.noticesClose === 'onNextRequest' || isTooSoon);
   if (gone !== undefined && !isSeenLate) return [gone.at, gone.at + (gone.at % 1000 === 0 ? slack : 0)];
   const lastWords = isOfLeader && cause === 'ended' ? findStatement('logStops') : undefined;
   if (lastWords !== undefined && wentDownLast(context, lastWords.at)) return [lastWords.at, lastWords.at];

@@ -310,8 +310,15 @@ function overlapOf(
   return { ms, last };
 }
 
-/** Answers "Why did it take this long to get another leader?". Returns null if the logs show neither a wait nor an election. */
-export function explainElectionDelay(context: LeaderLossFacts, missing: readonly MemberStateSpan[]): ElectionDelay | null {
+/**
+ * Answers "Why did it take this long to get another leader?". Returns null if the logs show neither a wait nor an election.
+ * @param longestMs the longest time that the cluster can have had no leader
+ */
+export function explainElectionDelay(
+  context: LeaderLossFacts,
+  missing: readonly MemberStateSpan[],
+  longestMs: number,
+): ElectionDelay | null {
   const { evidence, states, noticed, until, next, timeout, skipped } = context;
   if (!evidence.parts.isTimed) return null;
   const voters = votersAt(context);
@@ -359,19 +366,31 @@ export function explainElectionDelay(context: LeaderLossFacts, missing: readonly
   // A successor whose election isn't logged may have won at once.
   const isLong = (end: LogTimeMs): boolean => end - noticed.at > TOLERATED_LEADERLESS_TIMEOUTS * timeout;
   if (isLong(until) && !isLong(endOfKnownOutage(evidence, context))) return null;
+  // In sparse logs, the wait may have begun long before a member reported it. Only a follower's report, with a win right after it,
+  // then suggests that the election was prompt.
+  const mayBeLong = evidence.parts.profile.logsSparsely === true && isLong(noticed.at + longestMs);
+  if (mayBeLong && !isLong(until) && (noticed.by === context.leader || base.ms > timeout)) return null;
   // If the leader's restart is the first sign of the loss, no line shows what happened before it.
   const isUnwitnessed = context.old?.end?.kind === 'start' && context.old.end.at <= until && context.missed.length === 0;
   if (!isLong(until))
     return next === undefined || skipped.length > 0
       ? null
-      : { cause: 'none', ...base, certain: context.old !== undefined && !isUnwitnessed && context.possibleStart === undefined };
+      : {
+          cause: 'none',
+          ...base,
+          certain: context.old !== undefined && !isUnwitnessed && !mayBeLong && context.possibleStart === undefined,
+        };
+  return lines.length === 0 && next === undefined ? null : { cause: wereVotesRefused(context) ? 'votesRefused' : 'unknown', ...base };
+}
+
+/** Returns whether members refused their votes for most of the wait. */
+function wereVotesRefused({ evidence, noticed, until }: LeaderLossFacts): boolean {
   const rounds = electionAttempts(evidence.find('stands', noticed.at, until));
   const refusals = evidence.find('refuses', noticed.at, until);
   // A refusal explains the wait only up to the next attempt. Of a flood, only the two ends are known.
   const refusedMs = refusals.reduce((sum, { at }, i) => sum + Math.min((refusals[i + 1]?.at ?? until) - at, silenceLimitMs(evidence)), 0);
-  const isMostOfWait = refusedMs >= base.ms / 2 || refusals.length >= MAX_EVIDENCE_PER_KIND / 2;
-  const isAnswered = rounds.length >= 3 && refusals.length >= rounds.length / 2 && isMostOfWait;
-  return lines.length === 0 && next === undefined ? null : { cause: isAnswered ? 'votesRefused' : 'unknown', ...base };
+  const isMostOfWait = refusedMs >= (until - noticed.at) / 2 || refusals.length >= MAX_EVIDENCE_PER_KIND / 2;
+  return rounds.length >= 3 && refusals.length >= rounds.length / 2 && isMostOfWait;
 }
 
 /**

@@ -4,6 +4,7 @@ import type { LogTimeMs } from '../timestamps.ts';
 import { EvidenceIndex, type TimestampedLines } from './evidenceIndex.ts';
 import { isMissing, type LeaderChange, type MemberStateSpan } from './leaderReport.ts';
 import type { LeaderTenure } from './leaderTenures.ts';
+import { isNotRunning } from './stateIndex.ts';
 
 /** Both ends are inclusive. */
 export interface ReportPeriod {
@@ -14,8 +15,10 @@ export interface ReportPeriod {
 export const ALL_TIME: ReportPeriod = { from: -Infinity, to: Infinity };
 
 /** Returns whether the outage of a change reaches into the period. It can begin long before the first line that shows it. */
-export function isChangeIn({ from, to }: ReportPeriod, { at, until, withoutLeaderMs }: LeaderChange): boolean {
-  return until >= from && Math.min(at, until - (withoutLeaderMs?.[0] ?? 0)) <= to;
+export function isChangeIn({ from, to }: ReportPeriod, change: LeaderChange): boolean {
+  const { at, until, withoutLeaderMs, missing } = change;
+  const leaderGoneAt = missing.find((span) => span.member === change.from && isNotRunning(span))?.from ?? Infinity;
+  return until >= from && Math.min(at, until - (withoutLeaderMs?.[0] ?? 0), leaderGoneAt) <= to;
 }
 
 /** Returns the last tenure that began before the period, and those that began in it. */

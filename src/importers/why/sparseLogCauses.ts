@@ -17,9 +17,14 @@ const SAME_EVENT_MS = 1000;
 const SHUTDOWN_MS = 30_000;
 
 /** Returns the errors about the leader from the time in which its followers were waiting for it. */
-function errorsAboutLeader({ evidence, leader, old, noticed, timeout }: LeaderLossFacts): LossEvidenceLine[] {
+function errorsAboutLeader({ evidence, states, leader, old, noticed, timeout }: LeaderLossFacts): LossEvidenceLine[] {
   const waited = (evidence.parts.profile.reactions.followerTimeout + 1) * timeout;
-  const since = Math.max(noticed.at - waited, old?.proof.kind === 'won' || old?.proof.kind === 'follows' ? old.proof.at : -Infinity);
+  // Without a majority, a follower may report the loss much later. The errors then go on from the leader's absence until that report.
+  const absentSince = (leader === undefined ? undefined : states.absenceAt(leader, noticed.at))?.from ?? Infinity;
+  const since = Math.max(
+    Math.min(noticed.at - waited, absentSince),
+    old?.proof.kind === 'won' || old?.proof.kind === 'follows' ? old.proof.at : -Infinity,
+  );
   // If the leader's restart is the first sign of the loss, later errors are about a process that isn't listening yet.
   const restartedAt = old?.end?.kind === 'start' && old.end === noticed ? noticed.at : Infinity;
   return evidence
