@@ -149,7 +149,8 @@ func start(in Input) *Node {
 	raw, err := raft.NewRawNode(&raft.Config{
 		ID: number(in.ID), Storage: n, Applied: in.CommitIndex,
 		HeartbeatTick: 1, ElectionTick: int(math.Max(2, in.ElectionTimeoutMs[0]/in.HeartbeatMs)),
-		MaxSizePerMsg: 64 << 10, MaxInflightMsgs: 256, DisableProposalForwarding: true,
+		// With one entry per message, short logs reach the cases that real batches reach only in long ones.
+		MaxSizePerMsg: 0, MaxInflightMsgs: 4, DisableProposalForwarding: true,
 		PreVote: *preVote, CheckQuorum: *checkQuorum, Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 	})
 	check(err)

@@ -16,7 +16,13 @@ import type { EventId, VirtualMs } from '../trace/ids.ts';
 import type { ClusterUserCode, RunSetup } from '../trace/run.ts';
 import type { ViolationDetail, Violation } from '../trace/verdict.ts';
 import type { ExternalProgramTraits } from '../userCode/execNode.ts';
-import { type TestFailureSeverity, testFailureSeverities, type TestFailureDetail, type TestExpectationMismatch } from './testVerdict.ts';
+import {
+  type TestFailureSeverity,
+  testFailureSeverities,
+  type TestFailureDetail,
+  type TestExpectationMismatch,
+  type TestSkipReason,
+} from './testVerdict.ts';
 
 /**
  * The Raft implementation that a test runs: user code, or the built-in Raft if `code` is absent. It is compiled once and shared
@@ -231,8 +237,8 @@ export class GraderTestRun {
   }
 
   /** Ends the test as skipped if the implementation has this trait, which hides something that the test is about to read. */
-  skipIfHiddenBy(trait: keyof ExternalProgramTraits, node: NodeId): void {
-    if (this.traits?.[trait] === true) this.fail({ kind: 'unfit', node, reason: trait }, 'differs');
+  skipIfHiddenBy(trait: keyof ExternalProgramTraits, node: NodeId, reason: TestSkipReason = trait): void {
+    if (this.traits?.[trait] === true) this.fail({ kind: 'unfit', node, reason }, 'differs');
   }
 
   protected end(finding: TestFailureDetail): never {

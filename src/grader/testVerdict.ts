@@ -118,6 +118,7 @@ export type TestSkipReason =
   | 'sendsNoSnapshot'
   | 'sendsNoRefusal'
   | 'nothingToDelay'
+  | 'batchesEntries'
   | 'needsOwnEntries'
   | 'needsBuiltInLeader'
   | 'opaqueMessages'

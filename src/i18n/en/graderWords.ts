@@ -74,6 +74,8 @@ const skipReasons: Readonly<Record<TestSkipReason, string>> = {
   stepsDown: 'steps down when no majority replies, and this test needs it to stay leader',
   holdsCommands: 'delays a command until its messages get replies, and this test needs it in the log before that',
   postponesSnapshots: 'doesn’t store the snapshot when this test offers it',
+  batchesEntries:
+    'sends the old entry together with its no-op, and this test needs them apart. If messages have a size limit, set the smallest',
   needsOwnEntries: 'needs its own fields in log entries, and this test starts with entries that have only a term and a command',
   needsBuiltInLeader: 'can’t be checked with a built-in leader, and this test needs one to send a request that ends before an old entry',
   opaqueMessages: 'sends opaque messages, and this test has to read messages or exchange them with built-in nodes',
