@@ -9,15 +9,13 @@
  * program is reported as non-deterministic.
  */
 import { clonePrng, nextUint32 } from '../base/prng.ts';
-import { startSameThreadRun, runToEventCount } from '../hosts/inline/sameThreadHost.ts';
 import type { NodeProgram } from '../hosts/nodeProgram.ts';
 import type { Rules } from '../raft/rules.ts';
 import type { UserCodeState, RaftNode } from '../raft/state.ts';
 import { nextDeadline } from '../raft/step.ts';
 import type { Command, LocalMs, NodeId, RaftOptions, Snapshot } from '../raft/types.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import type { EventId } from '../trace/ids.ts';
-import { type ClusterUserCode, defaultRaftOptions, type Run } from '../trace/run.ts';
+import { type ClusterUserCode, defaultRaftOptions } from '../trace/run.ts';
 import { UserCodeError } from './runtimeChecks.ts';
 import {
   applyReply,
@@ -106,6 +104,10 @@ export class ExternalProgramAdapter {
   lastInput: { readonly node: NodeId; readonly text: string } | null = null;
   /** True once a node's commit index has advanced without being reported. */
   hasInferredCommits = false;
+  /** True once a reply has had `restore`. */
+  hasRestored = false;
+  /** True once a node has saved a snapshot in reply to a message. */
+  hasReceivedSnapshot = false;
   readonly #transport: ExternalProgramTransport;
   readonly #module: UserRaftModule;
   /** True if the reply to `start` may ask for a wake-up call, so that `start` can't wait for the node's first input. */
@@ -118,7 +120,7 @@ export class ExternalProgramAdapter {
   #state: ProgramState = { ...UNSTARTED, seed: 1, options: defaultRaftOptions };
   #now: LocalMs = 0;
   #exits = 0;
-  #transcript: { readonly node: NodeId; readonly lines: ExternalProgramIoLine[] } | null = null;
+  #transcripts: Map<NodeId, ExternalProgramIoLine[]> | null = null;
 
   /**
    * Starts the program once, to check that it replies and to learn its features.
@@ -192,20 +194,15 @@ export class ExternalProgramAdapter {
     };
   };
 
-  /**
-   * Replays `run` up to `event`, and returns the lines that the program of `node` read and wrote since it last started. The
-   * thread must have passed `createProgram` to `allowUserCode`.
-   */
-  transcriptOf(run: Run, event: EventId, node: NodeId): readonly ExternalProgramIoLine[] {
-    const lines: ExternalProgramIoLine[] = [];
-    this.#transcript = { node, lines };
+  /** Calls `replay`, and also returns the lines that each node's program read and wrote in it since that node last started. */
+  withTranscripts<T>(replay: () => T): { result: T; transcripts: ReadonlyMap<NodeId, readonly ExternalProgramIoLine[]> } {
+    const transcripts = new Map<NodeId, ExternalProgramIoLine[]>();
+    this.#transcripts = transcripts;
     try {
-      const { simulation, host } = startSameThreadRun(run, run.commands);
-      runToEventCount(simulation, host, event);
+      return { result: replay(), transcripts };
     } finally {
-      this.#transcript = null;
+      this.#transcripts = null;
     }
-    return lines;
   }
 
   #storeState(node: RaftNode, state: ProgramState): void {
@@ -252,8 +249,10 @@ export class ExternalProgramAdapter {
       fail({ kind: 'tooMuchData', megabytes: MAX_OPAQUE_HISTORY_LENGTH / 1e6 });
     state.hasRole ||= (answer['role'] ?? null) !== null;
     state.hasCommitIndex ||= (answer['commitIndex'] ?? null) !== null;
-    const { commitIndex } = node;
+    const { commitIndex, snapshot } = node;
     applyReply(node, answer, opaqueMessages, state);
+    this.hasRestored ||= answer['restore'] === true;
+    this.hasReceivedSnapshot ||= input === 'message' && node.snapshot !== snapshot;
     this.hasInferredCommits ||= !state.hasCommitIndex && node.commitIndex !== commitIndex;
   }
 
@@ -273,8 +272,8 @@ export class ExternalProgramAdapter {
 
   #exchange(id: NodeId, input: string, payload: object): UnvalidatedUserObject {
     const line = JSON.stringify(payload);
-    const lines = this.#transcript?.node === id ? this.#transcript.lines : null;
-    if (lines !== null && input === 'start') lines.length = 0;
+    if (input === 'start') this.#transcripts?.set(id, []);
+    const lines = this.#transcripts?.get(id);
     lines?.push({ is: 'read', text: line });
     const answer = this.#transport(id, line, input);
     lines?.push({ is: 'written', text: answer });

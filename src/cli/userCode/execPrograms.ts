@@ -92,10 +92,10 @@ function killProcessTrees(pids: readonly number[]): void {
   }
 }
 
-/** Shortens error output to its first and last lines, because Go prints the cause first and Python prints it last. */
+/** Shortens error output to its first and last lines, because Go prints the cause first and Python prints it last. A Go frame takes two lines. */
 function shortenStderr(says: string): string {
   const lines = says.trim().split(/\r?\n/);
-  const kept = lines.length > 12 ? [...lines.slice(0, 6), '…', ...lines.slice(-5)] : lines;
+  const kept = lines.length > 24 ? [...lines.slice(0, 18), '…', ...lines.slice(-5)] : lines;
   return kept.map((line) => escapeAndTruncate(line.replaceAll('\t', '  '), 200)).join('\n');
 }
 

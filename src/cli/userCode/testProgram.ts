@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
+import { formatWithCommas } from '../../base/numberFormat.ts';
 import { gradeUserCode } from '../../grader/gradeCode.ts';
 import type { CodeGradeResult, TestFailureDetail } from '../../grader/testVerdict.ts';
 import { allowUserCode } from '../../hosts/nodeProgram.ts';
@@ -19,11 +20,13 @@ import { ArgumentError } from '../parser/usageError.ts';
 import { didAllTestsPass, buildGradeResultJson, TestReportPrinter } from '../reports/testReportPrinter.ts';
 import { checkScenarioSteps } from './checkScenarioSteps.ts';
 import { startExternalNodePrograms } from './execPrograms.ts';
-import { buildFailureFiles, type FailedTest, failureFileNames, formatIoLine } from './failureReport.ts';
+import { buildFailureFiles, type FailedTest, formatIoLine, replayFailure } from './failureReport.ts';
 import { MESSAGE_INVARIANTS, programAdvice } from './programAdvice.ts';
 import { saveFailedTestRuns, testProgressLine, type TestRunnerEnvironment, type TestCommandSettings } from './testRun.ts';
 
 const LINES_SHOWN = 6;
+/** Replaying this many events takes several seconds. */
+const SLOW_REPLAY_EVENTS = 20_000;
 
 export interface ProgramTestResult {
   readonly exitCode: number;
@@ -48,14 +51,15 @@ export async function testExternalRaftProgram(
     const report = json ? null : new TestReportPrinter({ name: command, text: '' }, reportOptions, print);
     const result = await runTests(command, runner, settings, context, report);
     const failed = result.verdicts.filter((each): each is FailedTest => each.status === 'failed' && each.finding !== null);
-    const [first] = failed;
     const { opaqueMessages } = runner.traits;
     report?.end(result);
     const mismatches = failed.map(({ finding }) => finding.mismatch);
     if (!json) print(programAdvice(runner, mismatches));
-    if (!json && first !== undefined) print(formatLastLines(runner, first));
-    if (runsFolder !== undefined) printError(saveAllRuns(command, runner, failed, runsFolder));
-    const files = first === undefined ? [] : saveFirstFailure(runner, first, runsFolder);
+    const runs = replayFailures(runner, runsFolder === undefined ? failed.slice(0, 1) : failed, context);
+    const [first] = runs;
+    if (!json && first !== undefined) print(formatLastLines(first));
+    if (runsFolder !== undefined) printError(saveAllRuns(command, runs, runsFolder));
+    const files = first === undefined ? [] : saveFirstFailure(first, runsFolder);
     const [trace = null, reportFile = null] = files;
     const unchecked = opaqueMessages ? MESSAGE_INVARIANTS : [];
     if (json) printDocument({ slips: [], ...buildGradeResultJson(result, reportOptions), unchecked, trace, report: reportFile });
@@ -104,18 +108,33 @@ async function runTests(
   }
 }
 
-/** Returns the lines that the node to blame read and wrote, or none if the failure has no such node. */
-function transcriptOf(runner: ExternalProgramAdapter, { run, event, node }: TestFailureDetail): readonly ExternalProgramIoLine[] {
-  return node === null ? [] : runner.transcriptOf(run, event, node);
+interface FailedRun extends FailedTest {
+  readonly savedAs: string;
+  /** The lines that the node to blame read and wrote. Empty if the failure has no such node. */
+  readonly transcript: readonly ExternalProgramIoLine[];
+  readonly files: ReturnType<typeof buildFailureFiles>;
+}
+
+/** Replays each test once, for its files and its transcript. */
+function replayFailures(runner: ExternalProgramAdapter, failed: readonly FailedTest[], terminal: TestRunnerEnvironment): FailedRun[] {
+  return failed.map((verdict, i) => {
+    const { node, event } = verdict.finding;
+    // Regression tests share an id, so those after the first are numbered.
+    const earlier = failed.slice(0, i).filter(({ test }) => test === verdict.test).length;
+    const savedAs = earlier === 0 ? verdict.test : `${verdict.test}-${earlier + 1}`;
+    if (event >= SLOW_REPLAY_EVENTS)
+      terminal.printError(`Replaying the ${formatWithCommas(event)} events of ${verdict.test}, to save its run.`);
+    const replayed = replayFailure(runner, verdict);
+    const transcript = node === null ? [] : (replayed.transcripts.get(node) ?? []);
+    return { ...verdict, savedAs, transcript, files: buildFailureFiles(replayed, verdict, savedAs) };
+  });
 }
 
 /** The mismatches that a program can also cause by keeping a change in its memory, where the tests can't see it. */
 const SAVED_STATE_MISMATCHES: ReadonlySet<TestFailureDetail['mismatch']['kind']> = new Set(['term', 'votedFor', 'log']);
 
-function formatLastLines(runner: ExternalProgramAdapter, { finding }: FailedTest): string {
-  const lines = transcriptOf(runner, finding)
-    .slice(-LINES_SHOWN)
-    .map((line) => `  ${formatIoLine(line)}\n`);
+function formatLastLines({ finding, transcript }: FailedRun): string {
+  const lines = transcript.slice(-LINES_SHOWN).map((line) => `  ${formatIoLine(line)}\n`);
   const note = SAVED_STATE_MISMATCHES.has(finding.mismatch.kind)
     ? 'A node’s term, vote and log count only once they are in a "save".\n'
     : '';
@@ -123,9 +142,8 @@ function formatLastLines(runner: ExternalProgramAdapter, { finding }: FailedTest
 }
 
 /** Returns the paths of a failed test's trace and report. Without `--runs`, it first saves them in a new temporary folder. */
-function saveFirstFailure(runner: ExternalProgramAdapter, failed: FailedTest, runsFolder: string | undefined): string[] {
-  if (runsFolder !== undefined) return failureFileNames(failed.test).map((name) => resolveUserPath(join(runsFolder, name)));
-  const files = buildFailureFiles(runner, failed, failed.test);
+function saveFirstFailure({ files }: FailedRun, runsFolder: string | undefined): string[] {
+  if (runsFolder !== undefined) return files.map(({ name }) => resolveUserPath(join(runsFolder, name)));
   return runFileOperation(createTemporaryFolder('raft-failure-'), 'write', (folder) => {
     for (const { name, text } of files) writeFileSync(join(folder, name), text);
     return files.map(({ name }) => join(folder, name));
@@ -133,21 +151,14 @@ function saveFirstFailure(runner: ExternalProgramAdapter, failed: FailedTest, ru
 }
 
 /** Saves the input, the trace and the report of each failed test, and returns a sentence that says so. */
-function saveAllRuns(command: string, runner: ExternalProgramAdapter, failed: readonly FailedTest[], folder: string): string {
-  // Regression tests share an id, so those after the first are numbered.
-  const named = failed.map((verdict, i) => {
-    const earlier = failed.slice(0, i).filter(({ test }) => test === verdict.test).length;
-    return { ...verdict, savedAs: earlier === 0 ? verdict.test : `${verdict.test}-${earlier + 1}` };
-  });
-  const inputs = named
+function saveAllRuns(command: string, runs: readonly FailedRun[], folder: string): string {
+  const inputs = runs
     .filter(({ finding }) => finding.node !== null)
-    .map(({ savedAs, finding }) => ({
+    .map(({ savedAs, transcript }) => ({
       name: `${savedAs}.jsonl`,
-      text: transcriptOf(runner, finding)
-        .map(({ is, text }) => (is === 'read' ? `${text}\n` : ''))
-        .join(''),
+      text: transcript.map(({ is, text }) => (is === 'read' ? `${text}\n` : '')).join(''),
     }));
-  const traces = named.flatMap((each) => buildFailureFiles(runner, each, each.savedAs));
+  const traces = runs.flatMap(({ files }) => files);
   return saveFailedTestRuns([...inputs, ...traces], folder, (path) =>
     inputs.length === 0
       ? 'The page opens each trace with its report.'

@@ -27,7 +27,7 @@ const syntax: Readonly<Record<SyntaxErrorKind, (token: string) => string>> = {
 
 const replyAdvice: Readonly<Record<ExpectedReplyValue, string>> = {
   boolean: 'It has to be true or false.',
-  time: 'It has to be a time in ms from now to a day later, or null for no wake-up call.',
+  time: 'It has to be a time on the node’s clock, between now and a day later, or null for no wake-up call.',
   firstWake: 'With ownTimers, the reply to start has to ask for the first wake-up call.',
   nextWake: 'With ownTimers, the reply to wake has to ask for the next wake-up call. Otherwise the node’s timers stop.',
   logIndex: 'Indexes start at 1. It has to be after the snapshot, and at most one after the last saved entry.',
@@ -163,7 +163,8 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
   unknownReplyField: ({ field, near }) =>
     `The program’s reply has an unknown field, ${field}.${didYouMean(near) || ' docs/implement/node-interface.md lists the fields.'}`,
   undeclaredSnapshots: () => 'This node needs a snapshot, but the program’s reply to start has no "snapshots": true.',
-  restless: ({ wakes }) => `The program asked ${wakes} times in a row to be woken within 1 ms. Set wakeAt to the time of its next timer.`,
+  restless: ({ wakes }) =>
+    `The program asked ${wakes} times in a row to be woken within 1 ms. Set wakeAt to the time on the node’s clock at which its next timer is due, and not to a delay.`,
   tooMuchData: ({ megabytes }) => `One node read and wrote more than ${megabytes} MB in one test. Make its messages or save.extra smaller.`,
   differs: ({ input }) =>
     `The program gave another reply to ${input} the second time. It may use no clock, chance or threads, and has to forget everything at start.`,

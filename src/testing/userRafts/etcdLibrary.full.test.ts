@@ -1,6 +1,6 @@
 /** Runs the grader on etcd's Raft library through `test --exec`, with both adapters. Needs Go and Debian's golang-etcd-server-dev. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -27,13 +27,13 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const built = new Map<string, string>();
 
 /** Compiles an adapter, once, and returns the command that starts it. */
-function build(source: string): string {
+function build(source: string, goPath = GOPATH): string {
   requireInstalledProgram('go');
   expect(existsSync(join(GOPATH, 'src/go.etcd.io/etcd/raft')), 'Install the Debian package golang-etcd-server-dev.').toBe(true);
   const program = built.get(source) ?? join(folder, `node${built.size}`);
   if (!built.has(source)) {
     writeFileSync(`${program}.go`, source);
-    const env = { ...process.env, GOPATH, GO111MODULE: 'off', CGO_ENABLED: '0' };
+    const env = { ...process.env, GOPATH: goPath, GO111MODULE: 'off', CGO_ENABLED: '0' };
     execFileSync('go', ['build', '-ldflags=-s -w', '-o', program, `${program}.go`], { env });
     built.set(source, program);
   }
@@ -135,6 +135,25 @@ describe('with opaque messages', { timeout: 900_000 }, () => {
   ] as const)('an adapter that $mistake fails $fails', async ({ edit: [right, wrong], stage, fails }) => {
     const { code, having } = await grade(exampleWith(right, wrong), '--stage', stage);
     expect([code, having('failed').map((each) => each.test)]).toEqual([1, expect.arrayContaining([fails])]);
+  });
+
+  test('the library fails Figure 8 if it commits entries of earlier terms, and large batches skip that test', async () => {
+    const library = 'src/go.etcd.io/etcd/raft';
+    const copy = join(folder, 'mutant');
+    cpSync(join(GOPATH, library), join(copy, library), { recursive: true });
+    const log = join(copy, library, 'log.go');
+    writeFileSync(log, readFileSync(log, 'utf8').replace(' && l.zeroTermOnErrCompacted(l.term(maxIndex)) == term {', ' {'));
+    const having = async (status: string, source: string): Promise<string[]> =>
+      (await grade(build(`${source}// With the mutant.\n`, `${copy}:${GOPATH}`))).having(status).map((each) => each.test);
+    expect(await having('failed', EXAMPLE)).toContain('figure8');
+    expect(await having('skipped', EXAMPLE.replace('MaxSizePerMsg: 0', 'MaxSizePerMsg: 64 << 10'))).toContain('figure8');
+  });
+
+  test('an adapter that never restores is told so', async () => {
+    let printed = '';
+    const args = ['--exec', exampleWith('reply.Restore = true', ''), '--quick', '--runs', folder];
+    await runWith(testUserRaftCommand, args, { print: (text) => void (printed += text), patienceMs: PATIENCE_MS });
+    expect(printed).toContain('No reply had "restore": true.');
   });
 
   test('random faults find a forgotten vote, and the run is shrunk', () => {
