@@ -127,6 +127,13 @@ it('NATS servers that first start after an outage are no voters during it, unles
   expect(explain(restarted).changes[0]?.delay?.voters).toBe(5);
 });
 
+it('a Kafka node that is broker and controller doesn’t lose a connection to itself', () => {
+  const text = ['Completed transition to Unattached(epoch=3, voters=[1, 2, 3], electionTimeoutMs=1000) from null', 'Node 1 disconnected.']
+    .map((message, i) => `[2026-01-01 10:00:0${i},000] INFO [RaftManager id=1] ${message} (org.apache.kafka.raft.QuorumState)\n`)
+    .join('');
+  expect(words.headline(explain([['server.log', text]]))).toContain('1 lost a connection to a node on its own host.');
+});
+
 const QUEUE = "queue 'q' in vhost '/'";
 const FOLLOWS = `${QUEUE}: detected a new leader {q,r1@h} in term 1`;
 const REMOVING = `${QUEUE}: removing member (replica) on node r4@h`;

@@ -68,7 +68,7 @@ export const statedReasonWords: Readonly<Record<StatedReason, ReasonWords>> = {
   behind: { clause: ({ who }) => `${who} had fallen behind in applying the log` },
   rolledBack: { clause: ({ who }) => `${who} began to roll back writes that the new leader didn’t have` },
   missingEntries: { clause: ({ who, whom }) => `${who} lacked entries of the leader, ${whom}, and asked for them again` },
-  connectionClosed: { clause: ({ who, whom }) => `${who} lost a connection to ${whom}` },
+  connectionClosed: { clause: ({ who, whom }) => `${who} lost a connection to ${whom === who ? 'a node on its own host' : whom}` },
   heardFormerLeader: { clause: ({ who, whom }) => `${whom} had led an earlier term, and its messages reached ${who} too late` },
   answeredAsFormerLeader: { clause: ({ who, whom }) => `${who} had led an earlier term, and the replies of ${whom} came too late` },
   notPublished: { clause: ({ who }) => `${who} couldn’t commit the first write after starting, which needs a leader and a majority` },
