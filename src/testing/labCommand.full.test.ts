@@ -269,7 +269,7 @@ describe('the lab command', { timeout }, () => {
     interrupt();
     expect(await result).toMatchObject({
       code: 130,
-      stderr: expect.stringContaining('Interrupted. 0 of 1 run passed. Running TestSnapshots') as string,
+      stderr: expect.stringMatching(/Interrupted\. 0 of 1 run passed\.\s*$/) as string,
     });
     expect(() => process.kill(Number(readdirSync(started)[0]), 0)).toThrow('ESRCH');
   });

@@ -72,7 +72,7 @@ export const labCommand = defineCommand(
       return runLab(checkout, workspace, parsed, context, progress).finally(() => clearInterval(timer));
     });
     if (result === undefined) {
-      if (progress.total !== undefined) context.printError(`Interrupted. ${progress.describe()}.`);
+      if (progress.total !== undefined) context.printError(`Interrupted. ${progress.describePassed()}.`);
       return EXIT_CODES.interrupted;
     }
     context.print(options.json ? `${JSON.stringify(buildLabJson(result), null, 2)}\n` : joinLines(formatLabResult(result, context.style)));

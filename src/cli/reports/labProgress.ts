@@ -26,9 +26,13 @@ export class LabProgressLine {
     if (this.total === undefined)
       return `Compiling (${this.#timeSince(this.#startedAt)}). With an empty Go cache, this can take a minute or two.`;
     const [oldest, ...others] = this.#running;
-    const passed = `${this.#finished} of ${countWithNoun(this.total, 'run')} passed`;
+    const passed = this.describePassed();
     if (oldest === undefined) return passed;
     return `${passed}. Running ${oldest.test} (${this.#timeSince(oldest.since)})${others.length > 0 ? ` and ${others.length} more` : ''}`;
+  }
+
+  describePassed(): string {
+    return `${this.#finished} of ${countWithNoun(this.total ?? 0, 'run')} passed`;
   }
 
   #timeSince(time: number): string {
