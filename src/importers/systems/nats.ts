@@ -145,10 +145,14 @@ const REDIAL_MS = [950, 1250] as const;
 /** Keeps a flood of closed routes from making the search quadratic. */
 const MAX_RECENT_ROUTES = 16;
 
-/** Names the other end of a closed incoming route, if that server is the only one that the log starts to dial again just after it. */
+/**
+ * The line about a closed incoming route has only the other server's host. Its full address is in the first failed attempt to dial it
+ * again, so this copies that address to the route's line, unless several routes or several addresses fit.
+ */
 function identifyClosedRoutes(lines: readonly SystemLogLine[]): void {
   const lastErrors = new Map<string, SystemLogLine>();
-  const matches = new Map<SystemLogLine, string[]>();
+  // For each closed route, its server's address, or null if that is ambiguous.
+  const addresses = new Map<SystemLogLine, string | null>();
   let recent: SystemLogLine[] = [];
   for (const line of lines) {
     const { kind, detail, peer } = line.facts.evidence ?? {};
@@ -162,10 +166,10 @@ function identifyClosedRoutes(lines: readonly SystemLogLine[]): void {
     const candidates = recent.filter(
       (closed) => msBetween(closed, line) >= REDIAL_MS[0] && peer.startsWith(`${closed.facts.evidence?.peer}:`),
     );
-    for (const closed of candidates) matches.set(closed, [...(matches.get(closed) ?? []), candidates.length === 1 ? peer : '']);
+    for (const closed of candidates) addresses.set(closed, candidates.length > 1 || addresses.has(closed) ? null : peer);
   }
-  for (const [closed, [peer, other]] of matches)
-    if (peer !== '' && other === undefined) closed.facts = { evidence: { kind: 'link', peer, error: closed.facts.evidence?.error } };
+  for (const [closed, peer] of addresses)
+    if (peer !== null) closed.facts = { evidence: { kind: 'link', peer, error: closed.facts.evidence?.error } };
 }
 
 /** A removed leader names the successor that it has chosen at once, although the election may take seconds. */
