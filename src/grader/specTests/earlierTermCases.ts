@@ -188,7 +188,7 @@ export const earlierTermCases: Record<SpecTestIdOfPart<'forgotten'>, readonly Sp
       setUpFigure8(c);
       c.given(() => c.expectLog('S3', ['a1', 'b2'], 'noProgress'));
       // A no-op that arrives together with the old entry keeps the rule. That is Figure 8 (e), which the next case checks.
-      // A library sends them apart in a longer log, though.
+      // A library with opaque messages may split a longer log by size, though, so for it this run proves nothing.
       if (c.node('S3').log.entries.at(-1)?.term === c.node(TESTED_NODE).currentTerm)
         return c.skipIfHiddenBy('opaqueMessages', TESTED_NODE, 'batchesEntries');
       if (c.node(TESTED_NODE).log.entries.at(-1)?.term === 2) c.exchangeMessages();
