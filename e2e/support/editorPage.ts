@@ -22,6 +22,7 @@ export const STUDENT_VOTE_HANDLER = [
 ].join('\n');
 
 export class EditorPageObject {
+  readonly page: Page;
   readonly playground: Playground;
   readonly text: Locator;
   readonly strip: Locator;
@@ -29,7 +30,8 @@ export class EditorPageObject {
   readonly whoRuns: Locator;
   readonly decided: Locator;
 
-  private constructor(readonly page: Page) {
+  private constructor(page: Page) {
+    this.page = page;
     this.playground = new Playground(page);
     this.text = page.getByRole('textbox', { name: /^Code of / });
     this.strip = page.getByRole('group', { name: 'The step on show' });

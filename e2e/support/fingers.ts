@@ -4,9 +4,12 @@ import type { Point } from '../../src/ui/viz/geometry.ts';
 
 /** The fingers on the screen. Finger 0 is the one that acts, and others stand for a palm or the second finger of a pinch. */
 export class Fingers {
+  readonly #session: CDPSession;
   readonly #down = new Map<number, Point>();
 
-  private constructor(private readonly session: CDPSession) {}
+  private constructor(session: CDPSession) {
+    this.#session = session;
+  }
 
   static async on(page: Page): Promise<Fingers> {
     return new Fingers(await page.context().newCDPSession(page));
@@ -26,7 +29,7 @@ export class Fingers {
     }
     // Chromium delivers the last move with the next frame, and the page may draw its effect one frame later.
     const expression = 'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))';
-    await this.session.send('Runtime.evaluate', { expression, awaitPromise: true });
+    await this.#session.send('Runtime.evaluate', { expression, awaitPromise: true });
   }
 
   async liftAll(): Promise<void> {
@@ -50,10 +53,10 @@ export class Fingers {
   }
 
   async pen(type: 'mousePressed' | 'mouseMoved' | 'mouseReleased', at: Point): Promise<void> {
-    await this.session.send('Input.dispatchMouseEvent', { type, ...at, pointerType: 'pen', button: 'left', clickCount: 1 });
+    await this.#session.send('Input.dispatchMouseEvent', { type, ...at, pointerType: 'pen', button: 'left', clickCount: 1 });
   }
 
   async #send(type: 'touchStart' | 'touchMove' | 'touchEnd'): Promise<void> {
-    await this.session.send('Input.dispatchTouchEvent', { type, touchPoints: [...this.#down].map(([id, at]) => ({ id, ...at })) });
+    await this.#session.send('Input.dispatchTouchEvent', { type, touchPoints: [...this.#down].map(([id, at]) => ({ id, ...at })) });
   }
 }

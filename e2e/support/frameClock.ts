@@ -18,7 +18,11 @@ interface HeldFrames {
 type WithFrames = typeof window & { heldFrames?: HeldFrames };
 
 export class FrameClock {
-  private constructor(readonly page: Page) {}
+  readonly page: Page;
+
+  private constructor(page: Page) {
+    this.page = page;
+  }
 
   /** Takes control of the page's animation frames until `release` or a reload. The page can only become idle during a frame. */
   static async hold(page: Page): Promise<FrameClock> {

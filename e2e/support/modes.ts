@@ -67,16 +67,15 @@ const sharedLab = writeRunLink({
 });
 
 export class ModeNavigator {
+  readonly page: Page;
   readonly playground: Playground;
   /** Two addresses for each mode, used in turn, because opening the run that is already open changes nothing. */
   readonly #addresses: Record<Exclude<RunMode, 'freePlay' | 'recorder'>, string[]>;
   /** Free play gets a new seed each time, and never that of another mode's run. */
   #seed = 1000;
 
-  private constructor(
-    readonly page: Page,
-    tasks: string[],
-  ) {
+  private constructor(page: Page, tasks: string[]) {
+    this.page = page;
     this.playground = new Playground(page);
     this.#addresses = {
       lesson: ['#lesson=first-election&at=2', '#lesson=a-write&at=2'],

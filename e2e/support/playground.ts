@@ -34,13 +34,15 @@ export interface Point {
 export type RoleLabel = 'leader' | 'old leader' | 'follower' | 'candidate' | 'learner' | 'down' | 'frozen';
 
 export class Playground {
+  readonly page: Page;
   /** The area for notices, above the timeline. */
   readonly messages: Locator;
   readonly inspector: Locator;
   readonly facts: Locator;
   readonly cluster: RaftCluster;
 
-  constructor(readonly page: Page) {
+  constructor(page: Page) {
+    this.page = page;
     this.messages = page.getByRole('status', { name: 'Messages' });
     this.inspector = page.getByTestId('inspector');
     this.facts = page.getByLabel('Facts');

@@ -3,9 +3,11 @@ import { Playground } from './playground.ts';
 import { expect, type Page } from './test.ts';
 
 export class RecorderPage {
+  readonly page: Page;
   readonly playground: Playground;
 
-  constructor(readonly page: Page) {
+  constructor(page: Page) {
+    this.page = page;
     this.playground = new Playground(page);
   }
 

@@ -11,13 +11,14 @@ const CONTROL_TIMEOUT_MS = 60_000;
 const sectionEntries = { Learn: /^Lessons/, 'Write Raft': /^Write it step by step/, Library: /^Stories/ };
 
 export class Visitor {
+  readonly page: Page;
+  readonly input: InputMethod;
   readonly playground: Playground;
   readonly #errors: string[] = [];
 
-  private constructor(
-    readonly page: Page,
-    readonly input: InputMethod,
-  ) {
+  private constructor(page: Page, input: InputMethod) {
+    this.page = page;
+    this.input = input;
     this.playground = new Playground(page);
     page.on('pageerror', ({ message }) => this.#errors.push(message));
   }

@@ -37,14 +37,13 @@ const EMPTY_ADDRESS = './between-tests';
 const RESET_MS = 10_000;
 
 export class WarmContext {
+  readonly context: BrowserContext;
   #page: Page;
   #isChanged = false;
   #tabsOpened = 0;
 
-  private constructor(
-    readonly context: BrowserContext,
-    page: Page,
-  ) {
+  private constructor(context: BrowserContext, page: Page) {
+    this.context = context;
     this.#page = page;
     const markChanged = (): void => void (this.#isChanged = true);
     // Another tab may write to the storage at any time, even while it closes.

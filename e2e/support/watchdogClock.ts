@@ -33,7 +33,11 @@ function holdBeats(beatMs: number): void {
 }
 
 export class WatchdogClock {
-  private constructor(private readonly thread: Pick<Worker, 'evaluate'>) {}
+  readonly #thread: Pick<Worker, 'evaluate'>;
+
+  private constructor(thread: Pick<Worker, 'evaluate'>) {
+    this.#thread = thread;
+  }
 
   /** Takes control of the page's watchdog, which monitors the engine. Call it before the page is opened. */
   static async ofPage(page: Page): Promise<WatchdogClock> {
@@ -53,7 +57,7 @@ export class WatchdogClock {
    */
   async beat(times = 1, afterMs = WATCHDOG_TICK_INTERVAL_MS): Promise<void> {
     for (let beat = 0; beat < times; beat += 1) {
-      const watchdogs = await this.thread.evaluate((ms) => (globalThis as unknown as Beating).beat(ms), afterMs);
+      const watchdogs = await this.#thread.evaluate((ms) => (globalThis as unknown as Beating).beat(ms), afterMs);
       if (watchdogs === 0) throw new Error('This thread has no watchdog that the test can move.');
     }
   }

@@ -193,14 +193,16 @@ const FOUND_MAX = 100;
 /** Thrown for an invalid scenario or lesson document. Its message is one sentence: the path, what was expected, and what was found. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
+  /** The location in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` if the text isn't valid JSON. */
+  readonly path: string;
+  readonly expected: string;
+  readonly found: string;
 
-  constructor(
-    /** The location in the document, such as `cluster.nodes[1].log[3]`, or `line 3, column 7` if the text isn't valid JSON. */
-    readonly path: string,
-    readonly expected: string,
-    readonly found: string,
-  ) {
+  constructor(path: string, expected: string, found: string) {
     super(`${shortPath(path)}: expected ${escapeAndTruncate(expected, EXPECTED_MAX)}, found ${escapeAndTruncate(found, FOUND_MAX)}`);
+    this.path = path;
+    this.expected = expected;
+    this.found = found;
   }
 }
 

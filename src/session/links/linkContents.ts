@@ -27,9 +27,11 @@ export type ShareLinkErrorReason =
 /** Thrown when a share link cannot be opened. */
 export class LinkError extends Error {
   override readonly name = 'LinkError';
+  readonly reason: ShareLinkErrorReason;
 
-  constructor(readonly reason: ShareLinkErrorReason) {
+  constructor(reason: ShareLinkErrorReason) {
     super(JSON.stringify(reason));
+    this.reason = reason;
   }
 }
 

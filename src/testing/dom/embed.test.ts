@@ -11,7 +11,11 @@ import { openTab } from './support/page.tsx';
 
 /** Reports every element as visible. happy-dom's observer never reports anything. */
 class VisibleObserver {
-  constructor(readonly report: (entries: { isIntersecting: boolean }[]) => void) {}
+  readonly report: (entries: { isIntersecting: boolean }[]) => void;
+
+  constructor(report: (entries: { isIntersecting: boolean }[]) => void) {
+    this.report = report;
+  }
 
   observe(): void {
     this.report([{ isIntersecting: true }]);

@@ -6,7 +6,11 @@ let has: string | null;
 let clicked: boolean;
 
 class Item {
-  constructor(readonly parts: Record<string, Promise<Blob>>) {}
+  readonly parts: Record<string, Promise<Blob>>;
+
+  constructor(parts: Record<string, Promise<Blob>>) {
+    this.parts = parts;
+  }
 }
 
 function click(act: () => Promise<void>): Promise<void> {

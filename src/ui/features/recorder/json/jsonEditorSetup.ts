@@ -18,8 +18,11 @@ export interface JsonEditorError {
 export const showErrorEffect = StateEffect.define<JsonEditorError | null>();
 
 class ErrorMessage extends WidgetType {
-  constructor(readonly message: string) {
+  readonly message: string;
+
+  constructor(message: string) {
     super();
+    this.message = message;
   }
 
   toDOM(): HTMLElement {
