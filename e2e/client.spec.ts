@@ -114,3 +114,20 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.dict(leader, 'first')).toHaveCount(0);
   });
 });
+
+test('with more than a hundred keys, the data panel renders only those in view, and scrolls to the last', async ({ page }) => {
+  const playground = await FreePlayPage.open(page, { nodes: 3 });
+  await playground.elect();
+  await playground.cluster.step({ repeat: 120, steps: [{ propose: { to: { who: 'leader' }, set: ['k{i}', 'v'] } }] });
+  await playground.cluster.agreement();
+  await playground.button('Logs').click();
+  const table = page.getByRole('table').filter({ has: page.getByTestId(/^dict-/) });
+  await expect(table).toHaveAttribute('aria-rowcount', '121');
+  await expect.poll(() => table.getByRole('rowheader').count()).toBeLessThan(50);
+  await expect(playground.dict('S1', 'k1')).toBeAttached();
+  await table.hover();
+  await page.mouse.wheel(0, 5000);
+  // Keys are sorted as text.
+  await expect(playground.dict('S1', 'k99')).toBeInViewport();
+  await expect(playground.dict('S1', 'k1')).toHaveCount(0);
+});

@@ -59,6 +59,7 @@ const groups = [
       'src/ui/app/Progress.tsx',
       'src/ui/components/OverlayParts.tsx',
       'src/ui/features/console/ConsolePanel.tsx',
+      'src/ui/features/dict/VirtualRows.tsx',
       'src/ui/features/feed/EventFeed.tsx',
       'src/ui/features/handout/Handout.tsx',
       'src/ui/features/inspector/Inspector.tsx',

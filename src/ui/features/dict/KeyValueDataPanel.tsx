@@ -1,38 +1,32 @@
 // The panel that compares the nodes' key-value state machines (their dicts) side by side.
 
-import { useVirtualizer } from '@tanstack/react-virtual';
-import { type CSSProperties, memo, useRef, useState } from 'react';
-import { truncateText } from '../../../base/truncateText.ts';
-import type { LogIndex, NodeId } from '../../../raft/types.ts';
+import { type CSSProperties, useRef, useState } from 'react';
+import type { LogIndex } from '../../../raft/types.ts';
 import type { ClusterState } from '../../../session/contract/cluster.ts';
 import type { Frame, NodeFrame } from '../../../session/contract/frame.ts';
-import {
-  keyValueFreshness,
-  type KeyValueFreshness,
-  summarizeKeyValueAgreement,
-  buildKeyValueTable,
-  type KeyValueTable,
-  formatDictValue,
-} from '../../../session/facts/dictTable.ts';
+import { summarizeKeyValueAgreement, buildKeyValueTable, type KeyValueTable } from '../../../session/facts/dictTable.ts';
 import { hasStoryToShow } from '../../../session/facts/story/storyMoments.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
-import { OneShotAnimation, type StyleAnimation } from '../../components/OneShotAnimation.tsx';
 import { NodeName } from '../../components/InlineMarks.tsx';
+import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { useShowsEverything } from '../../state/frameParts.ts';
 import { useAllWords } from '../../state/language.tsx';
-import { type LogCellAnimationFlag, useCellAnimationFlag } from '../../state/motion.ts';
+import { useCellAnimationFlag } from '../../state/motion.ts';
 import { useClusterState } from '../../state/PageProvider.tsx';
 import { useLayoutBreakpoint } from '../../state/layoutStore.ts';
 import { useFrameIgnoringHeartbeats } from '../../state/timelineStore.ts';
 import { useElementSize } from '../../state/useElementSize.ts';
+import { DictRow, dictCells } from './DictRow.tsx';
 import styles from './KeyValueDataPanel.module.css';
 
-const ROW_PX = 20;
 /** With more keys than this, the table is virtualised: only the visible rows are in the DOM. */
 const MAX_UNVIRTUALIZED_ROWS = 100;
 /** The width that a column needs, with its gap, to repeat each key beside its value. */
 const MIN_COLUMN_PX = 78;
+
+// Loaded lazily: the virtualiser is large, and few runs have that many keys.
+const VirtualRows = lazyComponent(async () => (await import('./VirtualRows.tsx')).VirtualRows);
 
 /** Shows the key-value data that each node has built by applying its log, with a column per node and a row per key. */
 export function KeyValueDataPanel() {
@@ -50,6 +44,13 @@ export function KeyValueDataPanel() {
   // A story with one key is about that value. In free play, a growing list would keep changing the panel's height.
   const wraps = useClusterState(hasStoryToShow) && table.keys.length === 1;
   const summary = summarizeKeyValueAgreement(table);
+  const firstRows = (
+    <div role="rowgroup">
+      {table.keys.slice(0, MAX_UNVIRTUALIZED_ROWS).map((key) => (
+        <DictRow key={key} name={key} cells={dictCells(table, key)} shared={shared} gate={gate} />
+      ))}
+    </div>
+  );
   return (
     <section className={styles.panel} aria-labelledby="dict-title">
       <header ref={header} className={styles.header}>
@@ -72,46 +73,15 @@ export function KeyValueDataPanel() {
       >
         <HeaderRow table={table} shared={shared} />
         {table.keys.length > MAX_UNVIRTUALIZED_ROWS ? (
-          <VirtualRows table={table} shared={shared} gate={gate} scroller={scroller} />
+          <LazyBoundary fallback={firstRows}>
+            <VirtualRows table={table} shared={shared} gate={gate} scroller={scroller} />
+          </LazyBoundary>
         ) : (
-          <div role="rowgroup">
-            {table.keys.map((key) => (
-              <DictRow key={key} name={key} cells={dictCells(table, key)} shared={shared} gate={gate} />
-            ))}
-          </div>
+          firstRows
         )}
         <FooterRow table={table} shared={shared} restored={restored} />
       </div>
     </section>
-  );
-}
-
-function VirtualRows({
-  table,
-  shared,
-  gate,
-  scroller,
-}: {
-  table: KeyValueTable;
-  shared: boolean;
-  gate: LogCellAnimationFlag;
-  scroller: HTMLDivElement | null;
-}) {
-  const rows = useVirtualizer({
-    count: table.keys.length,
-    getScrollElement: () => scroller,
-    estimateSize: () => ROW_PX,
-    overscan: 8,
-  });
-  return (
-    <div role="rowgroup" className={styles.virtual} style={{ height: rows.getTotalSize() }}>
-      {rows.getVirtualItems().map(({ index, start }) => {
-        const key = table.keys[index];
-        if (key === undefined) return null;
-        const style = { position: 'absolute', transform: `translateY(${start}px)` } as const;
-        return <DictRow key={key} name={key} cells={dictCells(table, key)} shared={shared} gate={gate} style={style} />;
-      })}
-    </div>
   );
 }
 
@@ -184,91 +154,6 @@ function sameDicts(before: readonly NodeFrame[], now: readonly NodeFrame[]): boo
       const other = now[i];
       return node.id === other?.id && node.dict === other.dict && node.lastApplied === other.lastApplied && node.status === other.status;
     })
-  );
-}
-
-// Longer texts don't fit in a cell, so they are cut to save layout work. The tooltip has the full text.
-const MAX_CELL_CHARS = 120;
-const FLASH: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.6, linear: true };
-
-interface DictCellValue {
-  readonly node: NodeId;
-  readonly down: boolean;
-  readonly value: string;
-  readonly mark: KeyValueFreshness;
-}
-
-/** Returns the cells of one key's row, one per node. */
-function dictCells(table: KeyValueTable, key: string): DictCellValue[] {
-  return table.columns.map((column) => ({
-    node: column.node,
-    down: column.down,
-    value: column.down ? '' : formatDictValue(column.dict.get(key)),
-    mark: keyValueFreshness(table, column, key),
-  }));
-}
-
-interface DictRowProps {
-  name: string;
-  cells: readonly DictCellValue[];
-  /** Shows the key once at the left instead of in every cell. */
-  shared: boolean;
-  gate: LogCellAnimationFlag;
-  style?: CSSProperties;
-}
-
-/** Renders one key with each node's value for it. */
-const DictRow = memo(
-  function DictRow({ name, cells, shared, gate, style }: DictRowProps) {
-    return (
-      <div role="row" className={styles.row} style={style}>
-        <span role="rowheader" className={shared ? styles.sharedKey : 'spoken'} title={name}>
-          {name.slice(0, MAX_CELL_CHARS)}
-        </span>
-        {cells.map((cell) => (
-          <DictCell key={cell.node} name={name} cell={cell} shared={shared} gate={gate} />
-        ))}
-      </div>
-    );
-  },
-  (before, now) =>
-    before.name === now.name &&
-    before.shared === now.shared &&
-    before.style?.transform === now.style?.transform &&
-    before.cells.length === now.cells.length &&
-    before.cells.every((cell, i) => sameCell(cell, now.cells[i])),
-);
-
-function sameCell(a: DictCellValue, b: DictCellValue | undefined): boolean {
-  return a.node === b?.node && a.down === b.down && a.value === b.value && a.mark === b.mark;
-}
-
-function DictCell({ name, cell, shared, gate }: { name: string; cell: DictCellValue; shared: boolean; gate: LogCellAnimationFlag }) {
-  const [shown, setShown] = useState(cell.value);
-  const [flashing, setFlashing] = useState(false);
-  if (shown !== cell.value) {
-    setShown(cell.value);
-    setFlashing(gate.open && !cell.down);
-  }
-  return (
-    <span
-      role="cell"
-      className={styles.cell}
-      data-testid={`dict-${cell.node}-${name}`}
-      data-holder={cell.node}
-      data-key={name}
-      data-mark={cell.mark}
-      data-down={cell.down || undefined}
-      title={cell.down ? undefined : `${cell.node}: ${name} = ${cell.value}`}
-    >
-      {flashing && <OneShotAnimation className={styles.flash} change={FLASH} onDone={() => setFlashing(false)} />}
-      {!shared && !cell.down && (
-        <span className={styles.key} aria-hidden>
-          {name.slice(0, MAX_CELL_CHARS)}
-        </span>
-      )}
-      <span className={styles.value}>{truncateText(cell.value, MAX_CELL_CHARS)}</span>
-    </span>
   );
 }
 
