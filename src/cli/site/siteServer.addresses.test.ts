@@ -2,7 +2,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createServer } from 'node:net';
 import os from 'node:os';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { serverUrls, isPortFree } from './siteServer.ts';
+import { isPortFree, openBrowserCommandLine, serverUrls } from './siteServer.ts';
 
 it.each([
   ['127.0.0.1', 'http://localhost:4173/'],
@@ -40,4 +40,9 @@ it('detects a port that is in use', async () => {
   expect(await isPortFree(port, '127.0.0.1')).toBe(false);
   await new Promise((resolve) => server.close(resolve));
   expect(await isPortFree(port, '127.0.0.1')).toBe(true);
+});
+
+it('opens an address with & and % on Windows without cmd, which would interpret them', () => {
+  const address = 'http://localhost:4931/?a=1&b=%20#ask=election-timeout&roundTripMs=130';
+  expect(openBrowserCommandLine(address, 'win32')).toEqual(['rundll32', 'url.dll,FileProtocolHandler', address]);
 });

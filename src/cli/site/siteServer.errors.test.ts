@@ -5,7 +5,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { openBrowserCommandLine, type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
+import { type ServedFile, serveSite, type SiteServer, WatchedFile } from './siteServer.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'site-errors-'));
 const folder = join(parent, 'site');
@@ -123,9 +123,4 @@ it('keeps publishing a watched file after one page has disconnected', async () =
   const reader = (await get('/handed/watched', { range: 'bytes=9-2' })).body?.pipeThrough(new TextDecoderStream()).getReader();
   expect((await reader?.read())?.value).toContain('"saved"');
   await reader?.cancel();
-});
-
-it('opens an address with & and % on Windows without cmd, which would interpret them', () => {
-  const address = 'http://localhost:4931/?a=1&b=%20#ask=election-timeout&roundTripMs=130';
-  expect(openBrowserCommandLine(address, 'win32')).toEqual(['rundll32', 'url.dll,FileProtocolHandler', address]);
 });
