@@ -49,7 +49,7 @@ export default defineConfig({
   // Nested module workers: the engine worker starts one worker per node.
   worker: { format: 'es', rolldownOptions: { checks: { bundlerTimings: false } } },
   build: {
-    target: 'es2023',
+    target: 'es2024',
     // tools/size.mjs reads from the manifest which scripts the first load needs.
     manifest: true,
     // Minifying removes the notices that the bundled packages' licences require.
@@ -77,8 +77,6 @@ export default defineConfig({
       '--no-allocation-site-pretenuring',
       // Each new kind of run makes V8 optimise the simulation again. With less inlining that costs half as much, and the code is as fast.
       '--max-inlined-bytecode-size-cumulative=100',
-      // Most user code runs too briefly to repay optimising it, so V8 waits longer. The flag is specific to this version of V8.
-      ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=300000'] : []),
     ],
     // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.
     isolate: false,

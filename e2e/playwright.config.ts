@@ -2,9 +2,6 @@
 import { defineConfig } from 'playwright/test';
 import { browserArguments, findBrowser } from '../tools/browser.mjs';
 import { cacheFolder } from '../tools/bootstrap.mjs';
-import { registerTypeStripping } from '../tools/stripTypes.mjs';
-
-registerTypeStripping();
 
 // The test runner sets CHROMIUM_PATH. When Playwright is called directly, search for a browser in the same way.
 const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
@@ -30,6 +27,8 @@ const v8Flags = [
 
 export default defineConfig({
   testDir: '.',
+  // Node strips the types itself. Playwright's Babel is many times slower on the hundreds of source files that the tests import.
+  build: { external: ['**/*'] },
   // Playwright empties this folder at its start, and one tier must not delete the other's screenshots of failures.
   outputDir: `${cacheFolder}/e2e-results/${process.env.FULL === '1' ? 'full' : 'quick'}`,
   workers: 2,

@@ -18,7 +18,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { requireSupportedNode } from './nodeVersion.mjs';
 
 /** The project's root folder. */
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -72,24 +74,12 @@ export function giveUp(message) {
 }
 
 /**
- * Checks a Node version against `engines` in package.json. Some of the development packages don't load before 20.19 or 22.13, or
- * on any Node 21.
- * @param {string} version as in `process.versions.node`
- */
-export function isSupportedNodeVersion(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major > 22 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19);
-}
-
-/**
  * Installs the packages in the lock file unless they are already installed. npm's output goes to standard error, so the command's
  * own output stays clean. If two processes call this at once, one installs and the other waits.
  * @param {string} [folder] the folder with package.json
  */
 export async function ensureInstalled(folder = root) {
-  if (!isSupportedNodeVersion(process.versions.node)) {
-    giveUp(`Raft Playground needs Node 22.13 or later; 20.19 works too. This is Node ${process.versions.node}.`);
-  }
+  requireSupportedNode();
   if (isInstalled(folder)) return;
   if (!isWritable(join(folder, 'node_modules')))
     giveUp(`Packages are missing, and ${folder} can’t be written. Run the command in a copy of it.`);
@@ -268,9 +258,4 @@ function isAlive(pid) {
     // EPERM means that the process exists but belongs to another user.
     return error instanceof Error && 'code' in error && error.code === 'EPERM';
   }
-}
-
-/** @param {number} ms @returns {Promise<void>} */
-function sleep(ms) {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -2,27 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { cacheFolderOf, isSupportedNodeVersion, takeLock } from './bootstrap.mjs';
+import { cacheFolderOf, takeLock } from './bootstrap.mjs';
 
 let folder = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'bootstrap-'));
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
-
-test.each([
-  ['20.19.0', true],
-  ['20.20.2', true],
-  ['22.13.0', true],
-  ['24.1.0', true],
-  ['22.0.0', false],
-  ['22.12.0', false],
-  ['21.7.3', false],
-  ['20.18.3', false],
-  ['18.20.0', false],
-])('Node %s is recent enough: %s', (version, answer) => {
-  expect(isSupportedNodeVersion(version)).toBe(answer);
-});
 
 test('a second takeLock waits until the first lock is released', async () => {
   const path = join(folder, 'deep', 'lock');

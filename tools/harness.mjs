@@ -21,7 +21,7 @@ export async function serveHarness() {
       logLevel: 'error',
       base: './',
       worker: { format: 'es' },
-      build: { outDir: target, emptyOutDir: true, target: 'es2023', minify: false },
+      build: { outDir: target, emptyOutDir: true, target: 'es2024', minify: false },
     });
   });
   const server = await preview({

@@ -8,7 +8,12 @@ import { ensureInstalled, root } from './bootstrap.mjs';
 await ensureInstalled();
 const { bundle, childEntries } = await import('./programs.mjs');
 const { builtOnce, fingerprintOf, writeSite } = await import('./site.mjs');
-const sources = ['src', 'package-lock.json', 'tools/package.mjs', 'tools/programs.mjs', 'tools/signals.mjs', 'tools/tsconfig'];
+const sources = [
+  'src',
+  'package-lock.json',
+  'tools/tsconfig',
+  ...['package', 'programs', 'signals', 'nodeVersion'].map((name) => `tools/${name}.mjs`),
+];
 // The build is cached, because npm runs this file twice when packing and twice when installing from git.
 const built = await builtOnce('lib', fingerprintOf(sources), async (folder) => {
   await bundle({ main: 'src/cli/bin.ts', playwright: 'src/cli/playwright/playwright.ts', ...childEntries }, folder, {

@@ -1,4 +1,4 @@
-// Bundles the programs in src/cli/. A bundle starts much faster than running the sources through a TypeScript loader.
+// Bundles the programs in src/cli/. A bundle starts much faster than hundreds of source files.
 
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -77,7 +77,7 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
       ssr: true,
       outDir,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       minify,
       copyPublicDir: false,
       rolldownOptions: {
@@ -90,12 +90,12 @@ export async function bundle(entries, outDir, { minify = false, external = [] } 
 }
 
 /**
- * Keeps the scripts in tools/ out of the bundle, because they find the project root from their own location. signals.mjs is the
- * exception: it doesn't need the root, and is part of the installed command.
+ * Keeps the scripts in tools/ out of the bundle, because they find the project root from their own location. signals.mjs and
+ * nodeVersion.mjs are exceptions: they don't need the root, and are part of the installed command.
  * @param {string} id
  * @param {string | undefined} importer
  */
 function externalizeTools(id, importer) {
-  if (importer === undefined || !/^\..*\/tools\/[\w-]+\.mjs$/.test(id) || id.endsWith('/signals.mjs')) return null;
+  if (importer === undefined || !/^\..*\/tools\/[\w-]+\.mjs$/.test(id) || /\/(signals|nodeVersion)\.mjs$/.test(id)) return null;
   return { id: pathToFileURL(resolve(dirname(importer), id)).href, external: true };
 }

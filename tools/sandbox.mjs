@@ -60,7 +60,7 @@ async function sandboxScript() {
       license: { fileName: LICENCES },
       copyPublicDir: false,
       modulePreload: false,
-      target: 'es2023',
+      target: 'es2024',
       rolldownOptions: {
         input: join(root, 'src/sandboxWorker.ts'),
         output: { format: 'iife' },

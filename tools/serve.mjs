@@ -1,6 +1,5 @@
 // Serves the built site. `node tools/serve.mjs` picks a free port and prints it, for the browser tests.
 
-import { pathToFileURL } from 'node:url';
 import { bundledProgram } from './programs.mjs';
 import { endOnSignals } from './signals.mjs';
 import { builtSite } from './site.mjs';
@@ -18,7 +17,7 @@ export async function serveSite(address, folder) {
   return (await server.serveSite(site, address)).port;
 }
 
-if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (import.meta.main) {
   await endOnSignals();
   const port = await serveSite({ port: 0, host: '127.0.0.1' });
   process.stdout.write(`Serving on port ${port}\n`);

@@ -96,8 +96,8 @@ function removeOldBuilds(parent) {
 export async function builtSite(logLevel = 'warn') {
   return builtOnce('site', fingerprintOf(siteSources), async (outDir) => {
     const { build } = await import('vite');
-    // Vite's other config loaders write into node_modules, which may not be writable.
-    await build({ root, configLoader: 'runner', logLevel, build: { outDir, emptyOutDir: true } });
+    // Vite's default config loader writes into node_modules, which may not be writable.
+    await build({ root, configLoader: 'native', logLevel, build: { outDir, emptyOutDir: true } });
   });
 }
 

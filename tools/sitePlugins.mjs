@@ -66,7 +66,7 @@ export function thumbnailsPlugin() {
     /** @param {string} id */
     load: async (id) => {
       if (id !== resolved) return null;
-      const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', program], { cwd: root, maxBuffer: 2 ** 26 });
+      const { stdout } = await promisify(execFile)(process.execPath, [program], { cwd: root, maxBuffer: 2 ** 26 });
       return `export const sketches = JSON.parse(${JSON.stringify(stdout)});`;
     },
   };
@@ -100,7 +100,7 @@ export async function addServiceWorker(folder) {
       outDir: folder,
       emptyOutDir: false,
       copyPublicDir: false,
-      target: 'es2023',
+      target: 'es2024',
       // Emit one classic script, because not every browser supports modules as service workers.
       rolldownOptions: { input: join(root, 'src/serviceWorker.ts'), output: { format: 'iife', entryFileNames: script } },
     },

@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import { builtSite } from './site.mjs';
 
 /** The size limits in gzipped kB. They may only be lowered. */
-const limitsKb = { needed: 225, whole: 352, editor: 200 };
+const limitsKb = { needed: 225, whole: 343, editor: 200 };
 
 // Chunk names; tools/chunks.mjs describes each.
 const page = ['thread', 'index', 'firstWords'];

@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       # The runners have Chrome.
       - run: npm test
 
@@ -35,7 +35,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm run lint
       - run: node tools/test.mjs format
       - run: npm run boundaries
@@ -56,7 +56,7 @@ jobs:
     runs-on: ubuntu-24.04
     # Debian as root, where the tests install etcd, Go and the browsers that they are written against.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       # tools/signals.test.ts makes process namespaces, and Chromium needs more shared memory than a container's default.
       options: --init --privileged --shm-size=2g
     timeout-minutes: 30
@@ -97,7 +97,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm run build
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       # Each run of the workflow takes the next block of seeds. Running it again repeats its block.
       - name: Fuzz
         run: |

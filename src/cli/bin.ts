@@ -3,9 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { requireSupportedNode } from '../../tools/nodeVersion.mjs';
 import { endOnSignals } from '../../tools/signals.mjs';
 import { packageFolder } from './io/packageFolder.ts';
 
+requireSupportedNode();
 const cloneLauncher = join(packageFolder(), 'tools', 'cli.mjs');
 if (existsSync(cloneLauncher)) await import(/* @vite-ignore */ pathToFileURL(cloneLauncher).href);
 else {

@@ -1,5 +1,4 @@
 /** Works out which node led which term in imported logs, from the leaders' own lines and from the lines of their followers. */
-import { groupBy } from '../base/groupBy.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { ImportedEvent, ImportedTrace } from './importedTrace.ts';
 import { NodeStateTracker } from './knownState.ts';
@@ -82,7 +81,7 @@ export function findLeaderTerms(trace: ImportedTrace): readonly LeaderTerm[] {
 
 /** A killed leader logs nothing, but the other members' lines may show its end before it has a successor. */
 function endTermsOfDeadLeaders({ why }: ImportedTrace, terms: readonly LeaderTerm[]): void {
-  const byLeader = groupBy(terms, ({ cluster, leader }) => `${cluster} ${leader}`);
+  const byLeader = Map.groupBy(terms, ({ cluster, leader }) => `${cluster} ${leader}`);
   for (const { cluster, members, changes } of why.filter(({ isTimed }) => isTimed))
     for (const { cause, certain, who, from, at } of changes) {
       if (cause !== 'ended' || !certain || from === null || !who.includes(from)) continue;

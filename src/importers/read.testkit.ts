@@ -6,7 +6,6 @@ import { checkImportedTrace } from './checks/checkImportedTrace.ts';
 import type { LogCheckVerdict } from './checks/checkVerdict.ts';
 import { importLogs } from './read.ts';
 import { findLeaderTerms } from './leaderTerms.ts';
-import { groupBy } from '../base/groupBy.ts';
 import type { TextDecodeFunction } from './lines.ts';
 import type { ImportedTrace } from './importedTrace.ts';
 import { type InferredNodeState, NodeStateTracker } from './knownState.ts';
@@ -46,7 +45,7 @@ export function loadExcerpts(collection = 'excerpts.txt'): ReadonlyMap<string, r
     .split(/\n==> (?=.* <==)/)
     .slice(1);
   const files = parts.map((part): NamedText => [part.slice(0, part.indexOf(' <==')), part.slice(part.indexOf('\n') + 1)]);
-  return groupBy(files, ([name]) => name.slice(0, name.indexOf('/')));
+  return Map.groupBy(files, ([name]) => name.slice(0, name.indexOf('/')));
 }
 
 /** Lists each term's leader and the kind of each violation, for example `['a1 leads 4', 'twoLeaders']`. */

@@ -21,7 +21,6 @@ import { findTermResets, findTermResetTimes } from './termResets.ts';
 import { inferMissingTimeZones, inferNewYear } from './timeZones.ts';
 import { WarningCollector } from './importWarnings.ts';
 import { explainLeaderChanges } from './why/explainLeaders.ts';
-import { groupBy } from '../base/groupBy.ts';
 import { splitLogsIntoClusters } from './splitClusters.ts';
 
 /**
@@ -238,7 +237,7 @@ function labelLanes(
   // A folder is useful as a label only when there are other nodes to distinguish.
   const pathParts = lanes.length === 1 ? [-1] : [-1, -2, -3, -4];
   for (const namesOf of [writersOf, ...pathParts.map(partOfPath), ownNames, namesWithIds]) {
-    const usesByName = groupBy(
+    const usesByName = Map.groupBy(
       namesOf.flatMap((names, lane) => Array.from(names, (name) => scoped(lane, name))),
       (name) => name,
     );

@@ -2,7 +2,6 @@
  * Decides whether log lines may be from different sides of a restore, with at most the servers' clocks to say otherwise. Such lines can't
  * contradict each other, because a restored cluster uses its terms and indexes again.
  */
-import { groupBy } from '../base/groupBy.ts';
 import { partitionPoint } from '../base/partitionPoint.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ImportedNodeTimeline, ImportedTrace, TermReset } from './importedTrace.ts';
@@ -46,7 +45,7 @@ export class RestoreBoundaries {
   constructor(trace: Trace) {
     const resets = trace.termResets.filter(({ hasRejoined }) => !hasRejoined);
     this.#trace = trace;
-    this.#resetsByLane = groupBy(resets, ({ lane }) => lane);
+    this.#resetsByLane = Map.groupBy(resets, ({ lane }) => lane);
     this.#clustersWithReset = new Set(resets.map(({ lane }) => trace.lanes[lane]?.cluster));
   }
 

@@ -1,5 +1,4 @@
 /** Finds the format of a rotated file that has no Raft line. Such a file can still show a shutdown or a crash. */
-import { groupBy } from '../base/groupBy.ts';
 import type { TextDecodeFunction } from './lines.ts';
 import { type LogInputFile, parseRotatedName } from './logFile.ts';
 import type { LogFormatId } from './references.ts';
@@ -14,7 +13,7 @@ function seriesOf({ name }: LogInputFile): string {
 /** Gives each file that fits no format that of the server log from which it was rotated. */
 export function withFormatsOfRotatedFiles(sources: readonly LogInputFile[], decode: TextDecodeFunction): LogInputFile[] {
   const inherited = new Map<LogInputFile, LogFormatId>();
-  for (const series of groupBy(sources, seriesOf).values()) {
+  for (const series of Map.groupBy(sources, seriesOf).values()) {
     if (new Set(series.map(({ name }) => name)).size < 2) continue;
     const formats = series.map(({ format, bytes }) => format ?? detectFormat(bytes, decode)?.format);
     const known = logFormats.find(({ id, isServerLog }) => isServerLog === true && formats.includes(id));

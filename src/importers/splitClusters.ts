@@ -6,7 +6,6 @@ import type { EventList } from './eventList.ts';
 import type { ImportedEvent, ImportedFile } from './importedTrace.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { CrossFileImportState } from './recorder.ts';
-import { groupBy } from '../base/groupBy.ts';
 
 /** A group of nodes that are connected because their lines mention each other. */
 interface NodeGroup {
@@ -35,13 +34,13 @@ export function splitLogsIntoClusters(shared: CrossFileImportState, events: Even
   // Nodes on one machine each have their own port, so a port identifies a cluster only if several nodes share it.
   const portOf = (first: ImportedEvent | undefined): string => /:\d+$/.exec(shared.lanes[first?.lane ?? -1]?.node ?? '')?.[0] ?? '';
   const ports = [
-    ...groupBy(
+    ...Map.groupBy(
       nodeGroups.flatMap(({ firstEvents }) => firstEvents),
       portOf,
     ),
   ];
   const isByPort = ports.length > 1 && ports.every(([port, nodes]) => port !== '' && nodes.length > 1);
-  const products = groupBy(
+  const products = Map.groupBy(
     nodeGroups,
     ({ product, firstEvents }) => (product ?? sole ?? 'hashicorp/raft') + (isByPort ? portOf(firstEvents[0]) : ''),
   );
@@ -50,7 +49,7 @@ export function splitLogsIntoClusters(shared: CrossFileImportState, events: Even
     // An etcd member has the same id in every line, so an unlisted node belongs to another cluster. In other products, a node may
     // have two names.
     const isSplit = known.length > 1 || (product === 'etcd' && known[0]?.isListed === true);
-    const parts = isSplit ? [...groupBy(all, (nodeGroup) => (known.includes(nodeGroup) ? nodeGroup : null)).values()] : [all];
+    const parts = isSplit ? [...Map.groupBy(all, (nodeGroup) => (known.includes(nodeGroup) ? nodeGroup : null)).values()] : [all];
     return parts.map((part) => {
       const firsts = part.flatMap((nodeGroup) => nodeGroup.firstEvents);
       const name = part[0]?.clusterId ?? shared.lanes[firsts[0]?.lane ?? -1]?.node;
@@ -108,7 +107,7 @@ function findNodeGroups(shared: CrossFileImportState, events: EventList): NodeGr
     }
   }
   for (const node of firsts.keys()) join(node, shared.nodeInfo(node).clusterId?.concat(' as a whole'));
-  const groups = [...groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) =>
+  const groups = [...Map.groupBy([...firsts], ([node]) => rootOf(node)).values()].flatMap((members) =>
     splitByClusterId(shared, members, events, mentions),
   );
   return groups.map((members) => {
@@ -151,5 +150,5 @@ function splitByClusterId(
     const latest = known.findLast(([, { time }]) => (time ?? 0) <= end);
     return latest && idOf(latest);
   };
-  return [...groupBy(members, (member) => idOf(member) ?? inferId(member)).values()];
+  return [...Map.groupBy(members, (member) => idOf(member) ?? inferId(member)).values()];
 }

@@ -2,7 +2,6 @@
  * Finds the servers that lost their stored term, because their data was deleted or restored from a backup, and decides whether each
  * came back into the cluster that it had left. The checks, the report on leader changes and the replay all use this result.
  */
-import { groupBy } from '../base/groupBy.ts';
 import type { NodeId, Term } from '../raft/types.ts';
 import type { EventList } from './eventList.ts';
 import type { ImportedEvent, ImportedTrace, TermReset } from './importedTrace.ts';
@@ -68,7 +67,7 @@ function findRestartsWithNewIds({ lanes, events }: MergedLogs, infoOf: (node: No
     .map(({ node, lives }, lane) => ({ ...infoOf(node), lane, at: lives[0]?.from ?? -1, until: lives.at(-1)?.until.time ?? Infinity }))
     .filter(({ name, clusterId }) => name !== undefined && clusterId !== undefined)
     .toSorted((a, b) => a.at - b.at);
-  return [...groupBy(servers, ({ name }) => name).values()].flatMap((sameName) =>
+  return [...Map.groupBy(servers, ({ name }) => name).values()].flatMap((sameName) =>
     sameName.flatMap(({ lane, at, clusterId }, i) => {
       const [previous, start] = [sameName[i - 1], events.get(at)];
       const firstTerm = lanes[lane]?.spans.find(({ term }) => term !== null)?.term ?? Infinity;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseByTestTier } from '../testing/sweep.ts';
 import { defaultAutoClientSettings } from '../trace/client.ts';
@@ -24,12 +24,12 @@ const touched = (driver: SimulationDriver, nth: number): number | undefined => {
 };
 
 describe('in-flight messages', () => {
-  it('are exactly those sent and not yet delivered or removed, under random commands', () => {
+  it('are exactly those sent and not yet delivered or removed, under random commands', async () => {
     const act = fc.tuple(
       fc.constantFrom('deliver', 'drop', 'delay', 'hold', 'duplicate', 'pass', 'pass', 'crash', 'restart', 'pause', 'resume'),
       fc.nat(40),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(act, { minLength: 10, maxLength: 120 }), fc.constantFrom('timed', 'manual'), (acts, mode) => {
         const driver = new SimulationDriver(testRunSetup({ network: { mode, latencyMs: [0, 30], duplicate: mode === 'timed' ? 0.2 : 0 } }));
         driver.apply({ type: 'campaign', node: 'S1' });

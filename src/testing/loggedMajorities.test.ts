@@ -1,7 +1,6 @@
 // Tests the majority checks on `@raft` lines, by the sentences that users get.
 import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../base/assert.ts';
-import { groupBy } from '../base/groupBy.ts';
 import { runToCompletion } from '../base/resumable.ts';
 import { buildLogCheckJson, formatLogCheckFindings } from '../cli/reports/logReport.ts';
 import { replayAsTraceLines } from '../cli/userCode/failureTrace.ts';
@@ -339,7 +338,7 @@ it('fuzzed runs of a correct Raft have every majority, and aren’t accused if t
   const results = Array.from({ length: chooseByTestTier(6, 60) }, (_, seed) => {
     const { simulation } = runMixedFaults(seed, { events: 500 });
     const lines = replayAsTraceLines({ run: simulation.toRun(), event: simulation.eventCount });
-    const files = [...groupBy(lines, ({ n }) => n).values()].map((own, i) =>
+    const files = [...Map.groupBy(lines, ({ n }) => n).values()].map((own, i) =>
       print(own.slice(0, own.length / (1 + (i % 2))).map((line) => ({ ...line, t: line.t + 700 * i }))),
     );
     expect(elections(...files) + commits(...files)).not.toContain('Violated');

@@ -8,7 +8,7 @@ function variablesIn(node: Node): string[] {
 }
 
 /** Returns the members that an initializer refers to. Only these become variables, since another may be named like a keyword. */
-export function referencedEnumMembers({ members }: TSEnumDeclaration): Node[] {
+export function referencedEnumMembers({ body: { members } }: TSEnumDeclaration): Node[] {
   const used = members.flatMap(({ initializer }) => (initializer ? variablesIn(initializer) : []));
   return members.map(({ id }) => id).filter((id) => used.includes(identifierNameOf(id)));
 }
@@ -16,7 +16,7 @@ export function referencedEnumMembers({ members }: TSEnumDeclaration): Node[] {
 /** Returns the declaration of an object that maps each name to its value, and each numeric value back to its name. */
 export function emitEnum(node: TSEnumDeclaration, emit: (node: Node) => string): string {
   const referenced = referencedEnumMembers(node);
-  const statements = node.members.map(({ id, initializer }) => {
+  const statements = node.body.members.map(({ id, initializer }) => {
     const name = identifierNameOf(id);
     const variable = referenced.includes(id) ? `var ${name}=` : '';
     const key = JSON.stringify(name);

@@ -183,9 +183,18 @@ describe('opaque messages', () => {
     expect(sending(message).diagnostic).toMatchObject({ kind: 'badReply', wanted });
   });
 
-  it('refuse a body that is nested too deeply', () => {
-    const reply = `{"send":[{"to":"S2","type":"A","body":${'['.repeat(50_000)}${']'.repeat(50_000)}}]}`;
-    expect(replying({ opaqueMessages: true }, reply).diagnostic).toMatchObject({ kind: 'badReply', wanted: 'small' });
+  const sendingText = (body: string): ScriptedCluster =>
+    replying({ opaqueMessages: true }, `{"send":[{"to":"S2","type":"A","body":${body}}]}`).wait(50);
+
+  it('may have a deeply nested body', () => {
+    const body = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
+    expect(JSON.stringify(sendingText(body).read('message', 'S2')[0]?.message)).toBe(`{"type":"A","from":"S1","body":${body}}`);
+  });
+
+  // V8 serialises an object with integer keys recursively.
+  it('refuse a body that overflows the stack', () => {
+    const body = `${'{"0":'.repeat(50_000)}1${'}'.repeat(50_000)}`;
+    expect(sendingText(body).diagnostic).toMatchObject({ kind: 'badReply', wanted: 'small' });
   });
 
   it('must be declared, so that a standard message may have a field called body', () => {

@@ -174,7 +174,6 @@ export class SourceInstrumenter {
         return `${this.emitCondition(node.test, node)}?${this.emit(node.consequent)}:${this.emit(node.alternate)}`;
       case 'AwaitExpression':
         return rejectSource({ kind: 'async', name: 'await' }, node);
-      case 'Import':
       case 'ImportExpression':
       case 'ExportAllDeclaration':
       case 'TSImportEqualsDeclaration':
@@ -241,8 +240,8 @@ export class SourceInstrumenter {
         if (node.exportKind === 'type') return '';
         if (node.source) rejectSource({ kind: 'imports' }, node);
         return node.specifiers
-          .flatMap((one) => (one.type === 'ExportSpecifier' && this.bindingOf(one.local.name) !== undefined ? [one] : []))
-          .map(({ local, exported }) => `$$later(()=>{exports[${JSON.stringify(identifierNameOf(exported))}]=${local.name}});`)
+          .flatMap((one) => (one.type === 'ExportSpecifier' && this.bindingOf(identifierNameOf(one.local)) !== undefined ? [one] : []))
+          .map(({ local, exported }) => `$$later(()=>{exports[${JSON.stringify(identifierNameOf(exported))}]=${identifierNameOf(local)}});`)
           .join('');
       case 'ExportDefaultDeclaration': {
         const { declaration } = node;

@@ -132,7 +132,7 @@ async function buildTestBundle() {
     build: {
       ssr: 'tools/mutation/coreTests.ts',
       outDir: mine,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       copyPublicDir: false,
       rolldownOptions: { output: { format: 'cjs', entryFileNames: 'main.cjs' } },

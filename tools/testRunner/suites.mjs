@@ -100,8 +100,7 @@ export const suites = [
   {
     name: 'lint',
     what: 'Oxlint, with types',
-    // Node 20 can't read its configuration by itself.
-    command: ['--import', 'tsx', bin('oxlint/bin/oxlint'), '--deny-warnings'],
+    command: [bin('oxlint/bin/oxlint'), '--deny-warnings'],
     env: goHeap,
     isLeftOutOfQuick: true,
   },
@@ -114,7 +113,7 @@ export const suites = [
   {
     name: 'boundaries',
     what: 'import rules between folders',
-    command: ['--import', 'tsx', tool('boundaries.ts')],
+    command: [tool('boundaries.ts')],
     isLeftOutOfQuick: true,
   },
   {

@@ -30,8 +30,7 @@ export async function runTrialsOnThreads(
     terminal.progress(`${formatWithCommas(trials.length)} of ${formatWithCommas(plan.columns.length * plan.question.times)} trials`);
   };
   const workers = Array.from({ length: Math.min(threads, trialBatches(plan).length) - 1 }, () => {
-    const { path, execArgv } = childProcessEntryFile('experiments/trialWorker.ts');
-    const worker = new Worker(path, { workerData: work, execArgv });
+    const worker = new Worker(childProcessEntryFile('experiments/trialWorker.ts'), { workerData: work, execArgv: [] });
     return new Promise((resolve, reject) => worker.on('message', collect).on('error', reject).on('exit', resolve));
   });
   const runOnThisThread = async (): Promise<void> => {

@@ -14,11 +14,11 @@ export function packageVersion(): string {
 }
 
 /**
- * Returns the entry file of a child process or worker, and the Node options that it needs. In a bundle, the file is next to this code or
- * one folder up. Tests have only the source file, at `source` below src/cli, which needs a TypeScript loader.
+ * Returns the entry file of a child process or worker. In a bundle, the file is next to this code or one folder up. Tests have only the
+ * source file, at `source` below src/cli.
  */
-export function childProcessEntryFile(source: string): { readonly path: string; readonly execArgv: string[] } {
+export function childProcessEntryFile(source: string): string {
   const here = dirname(fileURLToPath(import.meta.url));
   const path = [here, dirname(here)].map((folder) => join(folder, `${basename(source, '.ts')}.mjs`)).find((each) => existsSync(each));
-  return path === undefined ? { path: join(dirname(here), source), execArgv: ['--import', 'tsx'] } : { path, execArgv: [] };
+  return path ?? join(dirname(here), source);
 }

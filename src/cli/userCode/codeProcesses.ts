@@ -24,9 +24,8 @@ export function startUserCodeProcess(
   role: GradingThreadRole | 'test',
   listener: Pick<SandboxListener, 'onMessage' | 'onDeath'>,
 ): SandboxThread {
-  const { path, execArgv } = childProcessEntryFile('userCode/codeProcess.ts');
-  const child = fork(path, [role, String(PROCESS_LIMIT_BYTES)], {
-    execArgv: [...execArgv, `--max-old-space-size=${HEAP_LIMIT_MB}`],
+  const child = fork(childProcessEntryFile('userCode/codeProcess.ts'), [role, String(PROCESS_LIMIT_BYTES)], {
+    execArgv: [`--max-old-space-size=${HEAP_LIMIT_MB}`],
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     serialization: 'advanced',
   });

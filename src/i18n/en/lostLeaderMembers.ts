@@ -1,5 +1,4 @@
 /** Writes the sentences of a lost leader's headline that are about the other members: who was missing, and who had formed another cluster. */
-import { groupBy } from '../../base/groupBy.ts';
 import {
   type ElectionDelay,
   isAboutSecondCluster,
@@ -75,7 +74,7 @@ export function describeAbsence(span: MemberStateSpan): string {
 /** Gives the longest freeze of each member. */
 export function frozenMembers({ memberStates }: LeaderChangeReport): string {
   const freezes = memberStates.filter(({ state }) => state === 'frozen').sort((a, b) => b.until - b.from - (a.until - a.from));
-  const longest = [...groupBy(freezes, ({ member }) => member).values()].flatMap((spans) => spans.slice(0, 1));
+  const longest = [...Map.groupBy(freezes, ({ member }) => member).values()].flatMap((spans) => spans.slice(0, 1));
   return longest.map((span) => `${describeAbsence(span)}.`).join(' ');
 }
 

@@ -1,5 +1,4 @@
 /** Words what the logs leave open about a lost leader or a failed election, and what to check next. */
-import { groupBy } from '../../base/groupBy.ts';
 import {
   isAboutCandidates,
   isInitialElection,
@@ -152,7 +151,7 @@ function connectionQuestion(
 ): OpenQuestion | null {
   if (remarks.some(({ kind }) => kind === 'badCertificate')) return CERTIFICATE_QUESTION;
   const failed = remarks.filter(({ kind }) => ['refused', 'unreachable', 'badAddress', 'noContact', 'bufferFull'].includes(kind));
-  const byMember = groupBy(missing, ({ member }) => member);
+  const byMember = Map.groupBy(missing, ({ member }) => member);
   const isExplained = (name: string): boolean =>
     byMember.get(name)?.every(({ state, end }) => state === 'frozen' || (state === 'stopped' && end !== null)) === true;
   const peers = formatMemberNames(

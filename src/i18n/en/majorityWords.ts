@@ -1,5 +1,4 @@
 /** Defines the sentences about a win or a commit in `@raft` lines that lacks a majority. */
-import { groupBy } from '../../base/groupBy.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { MajorityViolation, MissingSupport, SuspectedViolation, UnconfirmedMajority } from '../../importers/checks/checkVerdict.ts';
 import { listed, loggedDuration, type LoggedNames } from './logNames.ts';
@@ -26,7 +25,7 @@ const REASONS: Readonly<Record<MissingSupport['reason'], string>> = {
 export function describeMissingMajority(found: MajorityViolation, names: LoggedNames): string {
   const { against, voters, index, events } = found;
   const { name, place } = names;
-  const groups = groupBy(against, ({ reason, candidate }) => REASONS[reason] + (candidate === undefined ? '' : ` ${name(candidate)}`));
+  const groups = Map.groupBy(against, ({ reason, candidate }) => REASONS[reason] + (candidate === undefined ? '' : ` ${name(candidate)}`));
   const reasons = [...groups].map(
     ([reason, group]) => `${listed(group.map(({ node }) => name(node)))} ${reason} (${group.map(({ at }) => place(at)).join(', ')})`,
   );

@@ -1,5 +1,4 @@
 /** Summarises the Raft groups other than the one that a report explains, such as a broker's other queues. */
-import { groupBy } from '../../base/groupBy.ts';
 import { formatWithCommas } from '../../base/numberFormat.ts';
 import type { LeaderChangeReport } from '../../importers/why/leaderReport.ts';
 import { plainText } from '../text.ts';
@@ -21,7 +20,7 @@ export const otherGroupWords = {
   summary(reports: readonly LeaderChangeReport[]): string {
     const [first, second] = reports;
     if (second === undefined) return first === undefined ? '' : `In one other Raft group, ${lastOutcome(first)}.`;
-    const outcomes = [...groupBy(reports, lastOutcome)]
+    const outcomes = [...Map.groupBy(reports, lastOutcome)]
       .sort(([, a], [, b]) => b.length - a.length)
       .slice(0, MAX_OUTCOMES)
       .map(([outcome, { length }]) => `${outcome} in ${length === reports.length ? 'each' : formatWithCommas(length)}`);

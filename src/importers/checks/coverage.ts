@@ -1,7 +1,6 @@
 // Decides how unread input and term resets in imported logs weaken the verdicts of the checks on them, and combines all verdicts
 // into one overall outcome.
 
-import { groupBy } from '../../base/groupBy.ts';
 import type { ImportedNodeTimeline, ImportedTrace } from '../importedTrace.ts';
 import { lastLineNumber } from '../lines.ts';
 import type { ImportWarning, ImportWarningKind } from '../importWarnings.ts';
@@ -118,7 +117,7 @@ export function mayHoldSeveralRuns({ files, lanes }: ImportedTrace): boolean {
   };
   return (
     files.some(({ format }) => format === 'raftLine') &&
-    [...groupBy(lanes, ({ cluster }) => cluster).values()].some((own) => own.filter(startsAgain).length > 1)
+    [...Map.groupBy(lanes, ({ cluster }) => cluster).values()].some((own) => own.filter(startsAgain).length > 1)
   );
 }
 

@@ -1,5 +1,4 @@
 /** Works out which node wrote which lines of hashicorp/raft, using the lines of all files. */
-import { groupBy } from '../../base/groupBy.ts';
 import type { NodeId } from '../../raft/types.ts';
 import type { ParsedEventCollector } from '../recorder.ts';
 import { MIN_CLUSTER_SIZE } from '../why/stateIndex.ts';
@@ -167,9 +166,9 @@ function identifyUnaddressed(
       .filter(({ writer, times }) => writer !== null || collector.logs.size === 1 || !Number.isNaN(times.at(-1)))
       .map((log) => ({ path, log })),
   );
-  const originsOf = groupBy(origins, ({ path, writer }) => writerKey(path, writer));
+  const originsOf = Map.groupBy(origins, ({ path, writer }) => writerKey(path, writer));
   const writers = Array.from(
-    groupBy(all, ({ path, log }) => writerKey(path, log.writer)),
+    Map.groupBy(all, ({ path, log }) => writerKey(path, log.writer)),
     ([key, files]) => {
       const texts = (originsOf.get(key) ?? []).flatMap(({ lines }) => lines.texts);
       const logged = texts.flatMap(({ address }) => address ?? []);

@@ -2,7 +2,6 @@
  * Finds the address of a hashicorp/raft server whose role changes don't give it. In JSON they never do, and a follower may have none.
  * Other servers refer to it by that address, so without the link it would count as two members.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import type { LeaderLossEvidence, LeaderLossEvidenceKind } from '../why/evidence.ts';
 import { MAX_MEMBERS, MIN_CLUSTER_SIZE } from '../why/stateIndex.ts';
 
@@ -63,7 +62,7 @@ export function identifyWriters(writers: readonly WriterClues[], addresses: Read
     const pairs = writers
       .filter((writer) => !found.has(writer) && !writer.own.map(nodeOf).some(hasPort))
       .flatMap((writer) => nodes.flatMap((node) => (taken.has(node) || peersOf.get(writer)?.has(node) === true ? [] : { writer, node })));
-    const [byWriter, byNode] = [groupBy(pairs, ({ writer }) => writer), groupBy(pairs, ({ node }) => node)];
+    const [byWriter, byNode] = [Map.groupBy(pairs, ({ writer }) => writer), Map.groupBy(pairs, ({ node }) => node)];
     const forced = pairs.filter(
       ({ writer, node }) => (hasEveryLog && byNode.get(node)?.length === 1) || (byWriter.get(writer)?.length === 1 && hasEveryName(writer)),
     );

@@ -2,7 +2,6 @@
  * Works out which node wrote each log. Most systems log a node's own id only at startup, while other nodes refer to it by that id
  * all the time. Without the link, one leader would appear under two names.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { msBetween, type SystemLogLine } from './systemDefinition.ts';
@@ -53,7 +52,7 @@ function isCalledLike(name: string, id: NodeId): boolean {
 /** Returns a function that lists the leaders that these lines name right after a win. */
 function announcementsIn(lines: readonly SystemLogLine[]): (win: SystemLogLine) => NodeId[] {
   const claims = lines.filter(({ facts }) => typeof facts.state?.leader === 'string').sort((a, b) => (a.time ?? 0) - (b.time ?? 0));
-  const byGroup = groupBy(claims, ({ facts }) => facts.group);
+  const byGroup = Map.groupBy(claims, ({ facts }) => facts.group);
   return (win) => {
     const all = byGroup.get(win.facts.group) ?? [];
     const claim = all[partitionPoint(all, ({ time }) => (time ?? 0) < (win.time ?? Infinity) - CLOCK_SKEW_MS)];
@@ -70,8 +69,8 @@ export function identifyNodes(logs: readonly WriterLog[]): void {
   const stated = distinct(all.flatMap(({ facts }) => facts.self ?? []));
   const ids = distinct([...stated, ...peersIn(all)]);
   const announced = announcementsIn(all);
-  const writers = groupBy(logs, ({ name }) => name);
-  const byBaseName = groupBy([...writers.keys()], baseName);
+  const writers = Map.groupBy(logs, ({ name }) => name);
+  const byBaseName = Map.groupBy([...writers.keys()], baseName);
   // Two logs that have the same win at the same instant are copies.
   const keyOf = ({ time, facts }: SystemLogLine): string => `${time} ${facts.group} ${facts.state?.term}`;
   const winners = new Map<string, NodeId>();

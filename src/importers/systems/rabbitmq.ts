@@ -3,7 +3,6 @@
  * library. Followers watch the leader's process and node instead of waiting for heartbeats, and a leader doesn't
  * step down when it loses its majority.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import {
   discardFacts,
@@ -128,7 +127,7 @@ const nodePatterns: readonly LinePattern[] = [
  * with the dead leader and its own current term, which another node may have won. This drops the lines that may be of that kind.
  */
 function dropRememberedLeaders(lines: readonly SystemLogLine[]): void {
-  for (const ofQueue of groupBy(
+  for (const ofQueue of Map.groupBy(
     lines.filter(({ facts }) => facts.kind !== 'note'),
     ({ facts }) => facts.group,
   ).values()) {
@@ -190,7 +189,7 @@ function splitAtRedeclarations(lines: readonly SystemLogLine[]): SystemLogLine[]
 
 /** Drops a follower's line about its leader if any other line disagrees, since an excerpt may hide that the leader was only remembered. */
 function dropDisputedLeaders(lines: readonly SystemLogLine[]): void {
-  for (const ofTerm of groupBy(lines, ({ facts }) => facts.state?.term).values()) {
+  for (const ofTerm of Map.groupBy(lines, ({ facts }) => facts.state?.term).values()) {
     const winner = ofTerm.find(({ facts }) => facts.state?.role === 'leader')?.node;
     const claims = ofTerm.filter(({ facts }) => typeof facts.state?.leader === 'string');
     // A follower's later line corrects its earlier one.
@@ -271,8 +270,8 @@ function markStartsWithoutData(lines: readonly SystemLogLine[]): void {
 function dropUnclusteredStores(lines: readonly SystemLogLine[]): void {
   const isClustered = lines.some(({ facts: { state, evidence } }) => (state?.leader ?? state?.vote ?? evidence) !== undefined);
   if (!isClustered) for (const line of lines) line.facts = {};
-  const mentions = groupBy(lines, ({ facts: { state } }) => `${state?.leader ?? state?.vote} ${state?.term}`);
-  for (const own of groupBy(lines, ({ node }) => node).values()) {
+  const mentions = Map.groupBy(lines, ({ facts: { state } }) => `${state?.leader ?? state?.vote} ${state?.term}`);
+  for (const own of Map.groupBy(lines, ({ node }) => node).values()) {
     const alone = own.findLastIndex(({ facts: { state } }) => state?.role === 'leader' && state.term === 1);
     let nextWinAt = Infinity;
     for (const line of own.slice(0, alone + 1).reverse()) {

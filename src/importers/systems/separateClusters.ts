@@ -1,5 +1,4 @@
 /** Tells apart several clusters of one system whose logs were imported together. Their terms would contradict each other. */
-import { groupBy } from '../../base/groupBy.ts';
 import type { WriterLog } from './identifyNodes.ts';
 import type { SystemDefinition, SystemLogLine } from './systemDefinition.ts';
 
@@ -55,7 +54,7 @@ function byFolder(logs: LinesByLog): Map<string, string> {
 /** Returns a title for the cluster of each log, by the log's name. It is empty if nothing shows that there are several clusters. */
 export function separateClusters(system: SystemDefinition, logs: readonly WriterLog[]): ReadonlyMap<string, string> {
   const byName: LinesByLog = Array.from(
-    groupBy(logs, ({ name }) => name),
+    Map.groupBy(logs, ({ name }) => name),
     ([name, own]) => [name, own.flatMap(({ lines }) => lines)],
   );
   for (const separate of [byClusterId, byMembers, byFolder]) {

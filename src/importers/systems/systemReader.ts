@@ -2,7 +2,6 @@
  * Reads the log of any system that has a `SystemDefinition`. Who wrote a line may depend on other files, so the reader stores the
  * facts of each line first, and turns them into events after all files have been read.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import type { NodeId, Term } from '../../raft/types.ts';
 import { omitUndefined } from '../jsonFields.ts';
 import type { LoggedNodeState } from '../importedTrace.ts';
@@ -89,7 +88,7 @@ function withRequestForVote(facts: LineFacts): LineFacts {
 function resolveLogs(system: SystemDefinition, logs: readonly WriterLog[]): ReadonlyMap<string, string> {
   for (const { lines } of logs) system.reviseLog?.(lines);
   const clusterIds = separateClusters(system, logs);
-  for (const own of groupBy(logs, ({ name }) => clusterIds.get(name)).values()) resolveCluster(system, own);
+  for (const own of Map.groupBy(logs, ({ name }) => clusterIds.get(name)).values()) resolveCluster(system, own);
   return clusterIds;
 }
 
@@ -97,11 +96,11 @@ function resolveCluster(system: SystemDefinition, logs: readonly WriterLog[]): v
   identifyNodes(logs);
   const attributed = logs.map(({ lines }) => lines.filter(({ node }) => node !== undefined));
   for (const lines of attributed)
-    for (const own of groupBy(lines, ({ node, facts }) => `${node} ${facts.group}`).values()) {
+    for (const own of Map.groupBy(lines, ({ node, facts }) => `${node} ${facts.group}`).values()) {
       completeWins(own);
       dropRepeatedStepDowns(own);
     }
-  for (const [group, lines] of groupBy(attributed.flat(), ({ facts }) => facts.group))
+  for (const [group, lines] of Map.groupBy(attributed.flat(), ({ facts }) => facts.group))
     if (group !== undefined) system.reviseGroup?.(lines.toSorted((a, b) => (a.time ?? 0) - (b.time ?? 0)));
   if (system.profile.hostsManyGroups === true && attributed.some((lines) => lines.some(({ facts }) => facts.group !== undefined))) return;
   // Without an event, a log that has only errors would belong to no node.

@@ -17,7 +17,6 @@ import type { LossEvidenceLine } from './evidenceLine.ts';
 import type { RestoreBoundaries } from '../restoreBoundaries.ts';
 import type { FaultLookup } from './loggedFaults.ts';
 import type { VoterList, VoterLists } from './voterLists.ts';
-import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
 /** A log line that the member `by` wrote. Timestamps can be coarse, so the real time is somewhere from `at` to `latest`. */
@@ -243,7 +242,9 @@ function termLines(items: readonly LossEvidenceLine[]): TermLines[] {
 }
 
 function listsBy<K>(all: readonly LossEvidenceLine[], keyOf: (item: LossEvidenceLine) => K): Map<K, EvidenceList> {
-  return new Map(Array.from(groupBy(all, keyOf), ([key, items]) => [key, { items, times: undefined, lastLow: 0, byMember: undefined }]));
+  return new Map(
+    Array.from(Map.groupBy(all, keyOf), ([key, items]) => [key, { items, times: undefined, lastLow: 0, byMember: undefined }]),
+  );
 }
 
 const timesOf = (list: EvidenceList): readonly LogTimeMs[] => (list.times ??= list.items.map(({ at }) => at));

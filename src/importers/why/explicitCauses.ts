@@ -2,7 +2,6 @@
  * Detects the causes of a lost leader that imported log lines state explicitly: a stop signal, a leadership transfer, a dead
  * process, a wrong address or certificate, and a membership change.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import { type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement, membersThatLoggedLines } from './evidenceIndex.ts';
 import type { LeaderLossStatement, LossDiagnosis, MemberStateSpan } from './leaderReport.ts';
@@ -61,7 +60,7 @@ function findStopSignal(evidence: EvidenceIndex, member: string, from: LogTimeMs
 
 /** Says who was told to stop, and who was only sealed. */
 export const stopStatements = (signals: readonly LossEvidenceLine[]): LeaderLossStatement[] =>
-  [...groupBy(signals, ({ detail }) => (detail === 'sealed' ? detail : 'signal'))].flatMap(([kind, lines]) =>
+  [...Map.groupBy(signals, ({ detail }) => (detail === 'sealed' ? detail : 'signal'))].flatMap(([kind, lines]) =>
     buildLeaderLossStatement(kind, lines),
   );
 

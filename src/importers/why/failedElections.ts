@@ -1,5 +1,4 @@
 /** Summarises elections whose winner no line shows: who asked for votes and how often, who refused and why, and who didn't answer. */
-import { groupBy } from '../../base/groupBy.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from './evidenceIndex.ts';
 import { electionAttempts } from './leaderLosses.ts';
@@ -45,7 +44,7 @@ export function summarizeElections(
     .filter(({ voter, reason = 'alreadyVoted' }) => reason !== 'alreadyVoted' || split[0]?.who.includes(voter) !== true);
   // Rivals in one term take part in the same election.
   const count = Math.max(
-    ...Array.from(groupBy(candidacies, ({ candidate }) => candidate).values(), (own) => own.length),
+    ...Array.from(Map.groupBy(candidacies, ({ candidate }) => candidate).values(), (own) => own.length),
     distinct(lines.flatMap(({ term }) => term ?? [])).length,
   );
   return [
@@ -94,7 +93,7 @@ function findCandidacies(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs
 }
 
 function oncePerAttempt({ electionTimeout }: EvidenceIndex, all: readonly Candidacy[]): Candidacy[] {
-  return [...groupBy(all, ({ candidate }) => candidate).values()].flatMap((own) =>
+  return [...Map.groupBy(all, ({ candidate }) => candidate).values()].flatMap((own) =>
     own.filter(({ line }, i) => {
       const next = own[i + 1]?.line;
       if (next === undefined) return true;
@@ -106,7 +105,7 @@ function oncePerAttempt({ electionTimeout }: EvidenceIndex, all: readonly Candid
 /** Reports the last term with several candidates and no known winner. */
 function splitVoteStatement(evidence: EvidenceIndex, candidacies: readonly Candidacy[]): LeaderLossStatement[] {
   const real = candidacies.filter(({ line }) => line.term !== undefined && line.detail !== 'preVote');
-  const rivals = [...groupBy(real, ({ line }) => line.term).values()].findLast((all) => candidatesOf(all).length > 1) ?? [];
+  const rivals = [...Map.groupBy(real, ({ line }) => line.term).values()].findLast((all) => candidatesOf(all).length > 1) ?? [];
   const first = rivals[0]?.line;
   if (first === undefined) return [];
   // Candidates that don't hear each other pass through the same terms, but that isn't why they lose.
@@ -139,7 +138,7 @@ function findRefusals(evidence: EvidenceIndex, from: LogTimeMs, to: LogTimeMs): 
 
 /** Returns one statement for each candidate and reason, the most frequent first. */
 function refusalStatements(refusals: readonly Refusal[]): LeaderLossStatement[] {
-  return [...groupBy(refusals, ({ candidate, reason }) => `${candidate} ${reason}`).values()]
+  return [...Map.groupBy(refusals, ({ candidate, reason }) => `${candidate} ${reason}`).values()]
     .sort((a, b) => b.length - a.length)
     .slice(0, MAX_REFUSAL_STATEMENTS)
     .flatMap((alike) =>
@@ -164,7 +163,7 @@ function noReplyStatement(
   to: LogTimeMs,
 ): LeaderLossStatement[] {
   const own = linesOf(candidacies.filter(({ candidate, line }) => candidate === line.by));
-  const [[first] = []] = [...groupBy(own, ({ by }) => by).values()].sort((a, b) => b.length - a.length);
+  const [[first] = []] = [...Map.groupBy(own, ({ by }) => by).values()].sort((a, b) => b.length - a.length);
   if (first === undefined) return [];
   const answered = new Set(evidence.find(['heard', 'refuses'], first.at, to, first.by).map(({ peer }) => peer));
   const last = evidence.lineBefore(first.by, to + 1)?.at ?? -Infinity;

@@ -1,5 +1,4 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
-import { groupBy } from '../../base/groupBy.ts';
 import { isErrorOnReturn } from './connectionErrors.ts';
 import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { isAboutElections, type LeaderChange, type LeaderLossStatement } from './leaderReport.ts';
@@ -37,7 +36,7 @@ function connectionStatements(links: readonly LossEvidenceLine[]): LeaderLossSta
     if (error === 'address') return detail === 'otherCluster' ? detail : 'badAddress';
     return error === 'refused' || error === 'closed' ? error : 'unreachable';
   };
-  return [...groupBy(links, ({ peer }) => peer).values()]
+  return [...Map.groupBy(links, ({ peer }) => peer).values()]
     .slice(0, MAX_REPORTED_PEERS)
     .flatMap((lines) => {
       const kind = kindOf(lines.findLast(({ error }) => error !== 'other'));
@@ -66,7 +65,7 @@ function laterAdditions(evidence: EvidenceIndex, removed: readonly string[]): Le
     const removedAt = evidence.all('removed').findLast(({ by, peer = by }) => peer === member)?.latest ?? Infinity;
     return evidence.find(['added', 'addedNonVoter'], removedAt + 1, Infinity).findLast(({ peer }) => peer === member) ?? [];
   });
-  return [...groupBy(additions, ({ kind }) => (kind === 'added' ? 'addedAgain' : 'addedAgainAsNonVoter'))].flatMap(([kind, lines]) =>
+  return [...Map.groupBy(additions, ({ kind }) => (kind === 'added' ? 'addedAgain' : 'addedAgainAsNonVoter'))].flatMap(([kind, lines]) =>
     buildLeaderLossStatement(kind, lines, { who: lines.flatMap(({ peer }) => peer ?? []), whom: [] }),
   );
 }

@@ -1,5 +1,4 @@
 /** Joins the evidence of a member whose log is spread over several files, which may overlap. */
-import { groupBy } from '../../base/groupBy.ts';
 import type { EventList } from '../eventList.ts';
 import { parseRotatedName } from '../logFile.ts';
 import type { LogLinesOfWriter } from './evidenceCollector.ts';
@@ -39,7 +38,7 @@ export function groupRotatedLogs(eventsOf: EventsByLog, files: readonly { readon
   const seriesOf = (log: LogLinesOfWriter) =>
     LOG_EXTENSION.test(nameOf(log)) ? `${log.writer} ${parseRotatedName(nameOf(log)).path}` : log;
   // A quiet member's newest file may have no Raft line. Its name then shows whose it is, unless several members use that name.
-  for (const alike of groupBy(all, seriesOf).values()) {
+  for (const alike of Map.groupBy(all, seriesOf).values()) {
     const logs = oldestFirst(alike);
     const isSeries = logs.slice(1).every((log, i) => firstTime(log) > lastTime(logs[i] ?? log) - OVERLAP_MS);
     let known = logs.find((log) => laneOf.has(log));
@@ -50,7 +49,7 @@ export function groupRotatedLogs(eventsOf: EventsByLog, files: readonly { readon
     }
   }
   return Array.from(
-    groupBy(all, (log) => laneOf.get(log) ?? log),
+    Map.groupBy(all, (log) => laneOf.get(log) ?? log),
     ([key, logs]) => ({ lane: typeof key === 'number' ? key : undefined, logs: oldestFirst(logs) }),
   );
 }

@@ -1,5 +1,4 @@
 /** Looks up the states of a cluster's members by time. */
-import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 import { isMissing, type MemberInLeaderReport, type MemberStateSpan } from './leaderReport.ts';
@@ -29,7 +28,7 @@ export class MemberStateIndex {
   static of(members: readonly MemberInLeaderReport[], spans: readonly MemberStateSpan[]): MemberStateIndex {
     return new MemberStateIndex(
       members.slice(0, MAX_MEMBERS).map(({ name }) => name),
-      groupBy(spans, ({ member }) => member),
+      Map.groupBy(spans, ({ member }) => member),
     );
   }
 

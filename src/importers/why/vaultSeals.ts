@@ -2,7 +2,6 @@
  * Interprets the lines about Vault's seal. A sealed Vault runs without Raft. It starts sealed, it seals itself when it shuts down, and an
  * operator can seal it. So one process can start Raft several times, or never.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import type { LossEvidenceLine } from './evidenceLine.ts';
 
 /** Auto-unseal finishes within this time of a start, and a shutdown seals within this time of its signal. */
@@ -21,7 +20,7 @@ const isProcessStart = (item: LossEvidenceLine | undefined): boolean => item?.ki
 export function interpretVaultSeals(items: readonly LossEvidenceLine[], unfiltered: ReadonlySet<string>): LossEvidenceLine[] {
   const replacements = new Map<LossEvidenceLine, LossEvidenceLine[]>();
   const joinedAt = new Map(items.filter(({ kind }) => kind === 'joining').map(({ peer, at }) => [peer, at]));
-  for (const [member, own] of groupBy(items, ({ by }) => by)) {
+  for (const [member, own] of Map.groupBy(items, ({ by }) => by)) {
     const steps = own.filter(({ kind }) => kind === 'start' || kind === 'signal' || kind === 'crash' || kind === 'uninitialized');
     steps.forEach((item, i) => {
       const [before, next] = [steps[i - 1], steps[i + 1]];

@@ -2,7 +2,6 @@
  * Looks up who could vote at some time, from the configurations that etcd, MongoDB or a program logs. Each member has its own
  * history, because an etcd that starts replays every configuration that the cluster has had.
  */
-import { groupBy } from '../../base/groupBy.ts';
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { LogTimeMs } from '../timestamps.ts';
 
@@ -20,7 +19,7 @@ export class VoterLists {
   readonly #byMember: ReadonlyMap<string, readonly VoterList[]>;
 
   constructor(lists: readonly VoterList[]) {
-    this.#byMember = groupBy(
+    this.#byMember = Map.groupBy(
       lists.toSorted((a, b) => a.at - b.at),
       ({ by }) => by,
     );

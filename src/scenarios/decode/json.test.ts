@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseByTestTier } from '../../testing/sweep.ts';
 import { parseJson } from './json.ts';
 import { oneMessagePerKind, type RejectionFacts, rejectionFacts, rejectionMessage } from './rejection.testkit.ts';
 
 describe('parseJson', () => {
-  it('reads what JSON.stringify writes', () => {
-    fc.assert(
+  it('reads what JSON.stringify writes', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.constantFrom(0, 2, '\t'), (value, indent) => {
         const text = JSON.stringify(value, null, indent);
         expect(JSON.stringify(parseJson(text))).toBe(JSON.stringify(JSON.parse(text)));
@@ -15,7 +15,7 @@ describe('parseJson', () => {
     );
   });
 
-  it('refuses exactly what JSON.parse refuses', () => {
+  it('refuses exactly what JSON.parse refuses', async () => {
     const accepts = (parse: (text: string) => unknown, text: string): boolean => {
       try {
         parse(text);
@@ -46,7 +46,7 @@ describe('parseJson', () => {
       '\\u00e9',
       '\\x',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 8 }), (pieces) => {
         const text = pieces.join('');
         // Unlike JSON.parse, parseJson rejects duplicate keys and numbers that overflow.

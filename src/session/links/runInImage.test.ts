@@ -1,5 +1,5 @@
 import { zlibSync } from 'fflate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateSync, crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import figure7 from '../../scenarios/library/figure-7.json' with { type: 'json' };
@@ -71,23 +71,23 @@ it('returns null for an image without a run', () => {
   }
 });
 
-it('doesn’t throw on truncated, corrupted or random bytes', () => {
+it('doesn’t throw on truncated, corrupted or random bytes', async () => {
   const isRead = (bytes: Uint8Array): boolean => {
     const found = extractRunFromImage(bytes);
     return found === null || found.startsWith('#v');
   };
   for (let end = 0; end <= png.length; end += 1) expect(isRead(png.subarray(0, end))).toBe(true);
   const bytes = fc.uint8Array({ maxLength: 200 });
-  fc.assert(fc.property(bytes, isRead), { seed: 1 });
-  fc.assert(
+  await fc.assert(fc.property(bytes, isRead), { seed: 1 });
+  await fc.assert(
     fc.property(bytes, (random) => isRead(Buffer.concat([signature, random]))),
     { seed: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(png.length - 1), fc.nat(255), (at, byte) => isRead(png.with(at, byte))),
     { seed: 1 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('zTXt', 'iTXt', 'tEXt'), bytes, (name, random) =>
       isRead(Buffer.concat([signature, part(name, Buffer.concat([Buffer.from('Raft Playground run\0\x01'), random]))])),
     ),

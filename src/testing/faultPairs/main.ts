@@ -1,5 +1,5 @@
 /**
- * Runs all 64 pairs of faults on a real etcd, and prints how well their logs are explained: `npx tsx src/testing/faultPairs/main.ts FOLDER`.
+ * Runs all 64 pairs of faults on a real etcd, and prints how well their logs are explained: `node src/testing/faultPairs/main.ts FOLDER`.
  * This takes about five minutes. Recordings that FOLDER already has are reused. Exits with 1 if any claim is wrong.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

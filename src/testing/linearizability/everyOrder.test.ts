@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type KeyValueOperation, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
@@ -14,8 +14,8 @@ function fed(events: readonly DictHistoryEvent[]): LinearizabilityChecker<KeyVal
 const inWords = (right: boolean): string => (right ? 'linearizable' : 'not');
 
 describe('the linearizability checker, compared with brute force', () => {
-  it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', (lies) => {
-    fc.assert(
+  it.each([true, false])('gives the same verdict after every event of a short history (wrong answers: %s)', async (lies) => {
+    await fc.assert(
       fc.property(generateRandomHistory(7, lies), (events) => {
         const check = createLinearizabilityChecker(dictSequentialSpec);
         let right = true;
@@ -29,8 +29,8 @@ describe('the linearizability checker, compared with brute force', () => {
     );
   });
 
-  it.each([true, false])('gives the same verdict on a history long enough to be pruned (wrong answers: %s)', (lies) => {
-    fc.assert(
+  it.each([true, false])('gives the same verdict on a history long enough to be pruned (wrong answers: %s)', async (lies) => {
+    await fc.assert(
       fc.property(generateRandomHistory(40, lies), (events) => {
         expect(fed(events).verdict()).toBe(inWords(isLinearizableByBruteForce(events)));
       }),
@@ -50,8 +50,8 @@ describe('a cloned linearizability checker', () => {
     expect(original.findings).toEqual(clone.findings);
   });
 
-  it('is unaffected by later events fed to the original', () => {
-    fc.assert(
+  it('is unaffected by later events fed to the original', async () => {
+    await fc.assert(
       fc.property(
         generateRandomHistory(60, false),
         generateRandomHistory(60, true),

@@ -1,5 +1,5 @@
 /** Generates random client histories, and provides a brute-force reference against which the linearizability checker is tested. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type OperationReturnValue, type KeyValueOperation, dictSequentialSpec } from '../../checking/linearizability/objectModel.ts';
 import type { OperationEndStatus, LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 

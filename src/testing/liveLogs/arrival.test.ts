@@ -1,6 +1,6 @@
 /** Feeds correct clusters' logs to `LiveLogs` in random chunks. No step may show a violation, and the result must match a file import. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { checkImportedTrace } from '../../importers/checks/checkImportedTrace.ts';
@@ -99,7 +99,7 @@ describe.each(cases)('the logs of $name', ({ files }) => {
     return checked;
   }
   const names = files.map(([name]) => name);
-  const forAllSchedules = (check: (schedule: [number, number][]) => void): void =>
+  const forAllSchedules = (check: (schedule: [number, number][]) => void): Promise<void> =>
     fc.assert(
       fc.property(schedules, (schedule) => {
         check(schedule);
@@ -107,12 +107,12 @@ describe.each(cases)('the logs of $name', ({ files }) => {
       options,
     );
 
-  it('give the same result as files that grow at different speeds', () => {
-    forAllSchedules((schedule) => expect(follow(names, piecesOf(characters, schedule))).toEqual(atOnce));
+  it('give the same result as files that grow at different speeds', async () => {
+    await forAllSchedules((schedule) => expect(follow(names, piecesOf(characters, schedule))).toEqual(atOnce));
   });
 
-  it('give the same result through tail, which switches files in the middle of a line', () => {
-    forAllSchedules((schedule) => {
+  it('give the same result through tail, which switches files in the middle of a line', async () => {
+    await forAllSchedules((schedule) => {
       const pieces = piecesOf(characters, schedule).map(({ file, text }, i) => ({
         file,
         text: `${i > 0 ? '\n' : ''}==> ${names[file]} <==\n${text}`,
@@ -121,23 +121,25 @@ describe.each(cases)('the logs of $name', ({ files }) => {
     });
   });
 
-  it('give the same explanations through kubectl, whose pods lag behind each other', () => {
+  it('give the same explanations through kubectl, whose pods lag behind each other', async () => {
     const expected = explainedChanges(files.length > 1 ? atOnce : { trace: importNamedTexts([['stdin', files[0]?.[1] ?? '']]) });
-    forAllSchedules((schedule) => expect(explainedChanges(follow(['stdin'], piecesOf(prefixed, schedule)))).toEqual(expected));
+    await forAllSchedules((schedule) => expect(explainedChanges(follow(['stdin'], piecesOf(prefixed, schedule)))).toEqual(expected));
   });
 
-  it('show no violation when old lines are discarded', () => {
-    forAllSchedules((schedule) => void follow(names, piecesOf(characters, schedule), newLiveLogs({ lines: 60, bytes: 1e6 }, importOnce)));
+  it('show no violation when old lines are discarded', async () => {
+    await forAllSchedules(
+      (schedule) => void follow(names, piecesOf(characters, schedule), newLiveLogs({ lines: 60, bytes: 1e6 }, importOnce)),
+    );
   });
 
-  it('show no violation in one stream without names', () => {
+  it('show no violation in one stream without names', async () => {
     const lines = files.map(([, text]) => linesOf(text));
-    forAllSchedules((schedule) => void follow(['stdin'], piecesOf(lines, schedule)));
+    await forAllSchedules((schedule) => void follow(['stdin'], piecesOf(lines, schedule)));
   });
 
-  it('show no violation if some lines of a node arrive after its later ones', () => {
+  it('show no violation if some lines of a node arrive after its later ones', async () => {
     const delays = fc.array(fc.tuple(fc.noBias(fc.nat(999)), fc.integer({ min: 1, max: 30 })), { minLength: 5, maxLength: 10 });
-    fc.assert(
+    await fc.assert(
       fc.property(schedules, delays, (schedule, moves) => {
         const shuffled = prefixed.map((lines) => [...lines]);
         for (const lines of shuffled)

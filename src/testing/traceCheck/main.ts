@@ -1,5 +1,5 @@
 /**
- * The command line of the independent trace checker: `npx tsx src/testing/traceCheck/main.ts TRACE.ndjson`. Prints each problem
+ * The command line of the independent trace checker: `node src/testing/traceCheck/main.ts TRACE.ndjson`. Prints each problem
  * in a full trace. Exits with 1 if there are any, and with 2 if the trace can't be read.
  */
 import { readFileSync } from 'node:fs';

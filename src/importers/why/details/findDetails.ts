@@ -2,7 +2,6 @@
  * Finds the details that the lines around an incident state: how a connection failed, how many votes were missing, what error was logged.
  * An excerpt rarely proves a cause, so these are often all that it has to offer. They never change a diagnosis.
  */
-import { groupBy } from '../../../base/groupBy.ts';
 import { memoizeByText } from '../../../base/memoizeByText.ts';
 import type { LineRef } from '../../references.ts';
 import { isErrorOnReturn } from '../connectionErrors.ts';
@@ -89,7 +88,7 @@ function withoutFinishedStarts(
 ): NearbyLine[] {
   if (firstLeader === null) return lines;
   const finished = new Set(
-    [...groupBy(lines, ({ by }) => by)].flatMap(([member, own]) => {
+    [...Map.groupBy(lines, ({ by }) => by)].flatMap(([member, own]) => {
       const startedAt = index.all('start', member)[0]?.at ?? Infinity;
       const signs = [
         ...(['reachedByLeader', 'follows', 'won'] as const).map((kind) => index.all(kind, member)[0]),
@@ -157,7 +156,7 @@ function incidentPeriod(index: EvidenceIndex, report: LeaderChangeReport): Incid
 }
 
 const groupsOf = <T>(all: readonly T[], keyOf: (item: T) => unknown, max = Infinity): T[][] =>
-  [...groupBy(all, keyOf).values()].slice(0, max);
+  [...Map.groupBy(all, keyOf).values()].slice(0, max);
 
 /** The values are those of the last line, which is therefore cited first. */
 function statement(kind: LoggedDetailKind, lines: readonly DetailLine[], more: Partial<LeaderLossStatement> = {}): LeaderLossStatement[] {
@@ -239,7 +238,7 @@ function isUnrelatedTimer(
 
 /** Several peers share a sentence, unless it has values, which may differ between them. */
 function patternStatements(matches: readonly PatternMatch[]): LeaderLossStatement[] {
-  return [...groupBy(matches, ({ pattern }) => pattern)].flatMap(([kind, all]) =>
+  return [...Map.groupBy(matches, ({ pattern }) => pattern)].flatMap(([kind, all]) =>
     groupsOf(all, ({ by, peer, a }) => (a === undefined ? by : `${by} ${peer}`), MAX_PER_KIND).flatMap((own) => statement(kind, own)),
   );
 }
@@ -348,7 +347,7 @@ function voterStates(lines: readonly NearbyLine[]): LeaderLossStatement[] {
   ];
   const last = lines.findLast((line) => statesIn(line).length > 0);
   if (last === undefined) return [];
-  return [...groupBy(statesIn(last), ([, , state]) => state)].flatMap(([state, all]) =>
+  return [...Map.groupBy(statesIn(last), ([, , state]) => state)].flatMap(([state, all]) =>
     statement(state === 'REJECTED' ? 'refusedBy' : 'noVoteRecorded', [last], { whom: all.map(([, id = '']) => id) }),
   );
 }

@@ -249,16 +249,14 @@ export class ClusterLogs {
     const election = { ...report, until, hasWinner: report.wins.size > 0 };
     const candidates = candidatesOf(report);
     if (this.#report?.isIgnored(report) === true) return candidates.map((node) => ({ node, kind: 'unheard', until: Infinity }));
-    return (
-      [...this.nodes.ids.keys()]
-        .filter((node) => !candidates.includes(node))
-        .flatMap(
-          (node) =>
-            this.#inference.downAt(node, election) ?? (voters.includes(node) ? this.#inference.heardLate(node, election) : null) ?? [],
-        )
-        // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
-        .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted')
-    );
+    return [...this.nodes.ids.keys()]
+      .filter((node) => !candidates.includes(node))
+      .flatMap(
+        (node) =>
+          this.#inference.downAt(node, election) ?? (voters.includes(node) ? this.#inference.heardLate(node, election) : null) ?? [],
+      )
+      // Of the servers, only etcd logs every term. Other followers may log nothing about an election in which they vote.
+      .filter(({ kind }) => this.#report === undefined || this.#isEtcd || kind === 'notStarted');
   }
 
   /** Returns the absences that the report or the lines state, from the position `from` to the event `end`. */

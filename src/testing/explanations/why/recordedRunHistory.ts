@@ -1,5 +1,4 @@
 /** Records a whole run by reading the nodes' state after every event, so that claims about the past and the future can be checked. */
-import { groupBy } from '../../../base/groupBy.ts';
 import { startSameThreadRun, runToEventCount } from '../../../hosts/inline/sameThreadHost.ts';
 import type { Note, NoteKind, NoteValuesByKind } from '../../../raft/notes.ts';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../../raft/types.ts';
@@ -74,9 +73,9 @@ export class RecordedRunHistory {
     });
     runToEventCount(simulation, host, count);
     this.#ids = simulation.observed.map(({ id }) => id);
-    this.#commitsByIndex = groupBy(this.commits, ({ index }) => index);
+    this.#commitsByIndex = Map.groupBy(this.commits, ({ index }) => index);
     const allNotes = this.events.flatMap(({ id, notes }) => notes.map((note) => ({ event: id, note })));
-    this.#notesByKind = groupBy(allNotes, ({ note }) => note.what);
+    this.#notesByKind = Map.groupBy(allNotes, ({ note }) => note.what);
   }
 
   #commit(event: TraceEvent | null, { id, node }: ReadonlyNodeView, before: LogIndex): void {

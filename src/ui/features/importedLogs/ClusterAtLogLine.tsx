@@ -2,7 +2,6 @@
 // far as the lines reveal them.
 
 import { type ReactNode, useRef } from 'react';
-import { groupBy } from '../../../base/groupBy.ts';
 import { faultAt } from '../../../importers/faultPeriods.ts';
 import type { FaultPeriod, ImportedMessage } from '../../../importers/importedTrace.ts';
 import type { InferredNodeState } from '../../../importers/knownState.ts';
@@ -118,7 +117,7 @@ export function ClusterAtLogLine({ corner, bare = false }: PictureProps) {
           </svg>
         )}
       </div>
-      {!bare && [...groupBy(lanes, sideOf)].map(([side, own]) => <ClusterSummary key={side?.founder ?? ''} lanes={own} />)}
+      {!bare && [...Map.groupBy(lanes, sideOf)].map(([side, own]) => <ClusterSummary key={side?.founder ?? ''} lanes={own} />)}
       {!bare && <p className={styles.note}>{words.dotted}</p>}
     </div>
   );

@@ -107,25 +107,23 @@ export function attachTimelineGestures({ surface, axis }: TimelineGestureTargets
 const pageZoom = (): number => layoutStore.getState().scale;
 
 function createZoomBehavior(surface: HTMLElement, on: TimelineGestureHandlers): ZoomBehavior<HTMLElement, unknown> {
-  return (
-    zoom<HTMLElement, unknown>()
-      .extent(() => [
-        [0, 0],
-        [surface.clientWidth * pageZoom(), surface.clientHeight * pageZoom()],
-      ])
-      // A touch screen can be plugged in after the page has loaded.
-      .touchable(true)
-      // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
-      .filter((event: Event) =>
-        event instanceof WheelEvent ? wheelPanPx(event) === null : !(event instanceof MouseEvent && event.button !== 0),
-      )
-      .wheelDelta((event) => Math.log2(wheelZoomFactor(event)))
-      .on('start', () => on.onBusy(true))
-      .on('end', () => on.onBusy(false))
-      .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
-        if (sourceEvent !== null) on.onView(createTimelineZoomTransform(transform.k / pageZoom(), transform.x / pageZoom()));
-      })
-  );
+  return zoom<HTMLElement, unknown>()
+    .extent(() => [
+      [0, 0],
+      [surface.clientWidth * pageZoom(), surface.clientHeight * pageZoom()],
+    ])
+    // A touch screen can be plugged in after the page has loaded.
+    .touchable(true)
+    // Horizontal scrolling is handled by panByWheel, and the right button opens a context menu.
+    .filter((event: Event) =>
+      event instanceof WheelEvent ? wheelPanPx(event) === null : !(event instanceof MouseEvent && event.button !== 0),
+    )
+    .wheelDelta((event) => Math.log2(wheelZoomFactor(event)))
+    .on('start', () => on.onBusy(true))
+    .on('end', () => on.onBusy(false))
+    .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<HTMLElement, unknown>) => {
+      if (sourceEvent !== null) on.onView(createTimelineZoomTransform(transform.k / pageZoom(), transform.x / pageZoom()));
+    });
 }
 
 function panByWheel(event: WheelEvent, on: TimelineGestureHandlers, syncView: (view: TimelineZoomTransform) => void): void {
