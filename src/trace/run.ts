@@ -8,7 +8,7 @@ import type { DiskSettings, NetworkSettings, RecordedCommand } from './command.t
 import { bugsOfNodes, type NodeOverrides } from './nodeOverrides.ts';
 
 /** The version of the simulation's behaviour. Increment it whenever an existing run would produce a different trace. */
-export const RUN_VERSION = 10;
+export const RUN_VERSION = 11;
 
 /** The initial state of one node in a run. Its term, vote and log count as durable. */
 export interface InitialNodeState extends NodeOverrides {

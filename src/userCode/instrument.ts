@@ -61,7 +61,9 @@ import { diagnoseUnknownName } from './unknownName.ts';
 const TYPE_ONLY_NODES =
   /^TS(TypeAnnotation|TypeParameter\w+|InterfaceDeclaration|TypeAliasDeclaration|DeclareFunction|DeclareMethod|IndexSignature)$/;
 const LOOP_NODES = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
-const MUTATING_METHODS = new Set('push pop shift unshift splice sort reverse fill copyWithin add set delete clear'.split(' '));
+const MUTATING_METHODS = new Set(
+  'push pop shift unshift splice sort reverse fill copyWithin add set delete clear getOrInsert getOrInsertComputed'.split(' '),
+);
 
 /**
  * Generates instrumented JavaScript from the syntax tree of one user source. Subclasses can add instrumentation by overriding the

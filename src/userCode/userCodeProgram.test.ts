@@ -130,6 +130,16 @@ describe('a node that runs faulty user code', () => {
     ['a timer', electing('setTimeout(() => 1); /*!*/'), { kind: 'timer' }],
     ['the world', electing('globalThis.a = 1; /*!*/'), { kind: 'outside' }],
     ['a variable outside', electing('count += 1; /*!*/', 'let count = 0;'), { kind: 'stateOutside', name: 'count' }],
+    [
+      'a default put into a map outside',
+      electing('seen.getOrInsert(1, 1); /*!*/', 'const seen = new Map();'),
+      { kind: 'stateOutside', name: 'seen' },
+    ],
+    [
+      'a computed default put into a map outside',
+      electing('seen.getOrInsertComputed(node, () => 1); /*!*/', 'const seen = new WeakMap();'),
+      { kind: 'stateOutside', name: 'seen' },
+    ],
     ['a map outside', electing('seen.set(1, 1); /*!*/', 'const seen = new Map();'), { kind: 'stateOutside', name: 'seen' }],
     ['the declaration itself', electing('volatileState.votes.add(1); /*!*/'), { kind: 'stateOutside', name: 'volatileState.votes' }],
     ['a closure’s variable', electing('next();', 'const next = ((n) => () =>\n n++ /*!*/)(0);'), { kind: 'stateOutside', name: 'n' }],
