@@ -212,8 +212,7 @@ test.describe('a clip', { tag: '@full' }, () => {
     await expect(clip.saveButton).toBeDisabled();
 
     // Holding back the encoder keeps the export running until it is cancelled.
-    let release = (): void => undefined;
-    const released = new Promise<void>((resolve) => (release = resolve));
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/gifEncoder*', (route) => released.then(() => route.continue()));
     await clip.choose({ from: 0, to: 5, speed });
     await clip.saveButton.press('Enter');

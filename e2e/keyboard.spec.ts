@@ -207,8 +207,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     // Keys typed while the command palette is still loading go to it too.
     const [other = ''] = await playground.others(leader);
     await playground.select(other);
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/CommandPalette-*.js', async (route) => {
       await held;
       await route.continue();

@@ -133,8 +133,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   });
 
   test('a URL hash that is set before the history module has loaded still opens', async ({ page }) => {
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
+    const { promise: held, resolve: release } = Promise.withResolvers<void>();
     await page.route('**/runHistory-*.js', async (route) => {
       await held;
       await route.continue();

@@ -34,7 +34,7 @@ test('a message in flight is clicked, read, and dropped; the leader sends it aga
   const { inspector } = playground;
   await expect(inspector.getByRole('heading', { name: 'AppendEntries: 1 entry' })).toBeVisible();
   await expect(inspector).toContainText(`Message ${leader} → ${to}`);
-  const field = (name: string) => inspector.getByRole('row', { name: new RegExp(`^${name.replace(/[[\]]/g, '\\$&')} `) });
+  const field = (name: string) => inspector.getByRole('row', { name: new RegExp(`^${RegExp.escape(name)} `) });
   await expect(field('term')).toContainText('1');
   await expect(field('leaderId')).toContainText(leader);
   await expect(field('prevLogIndex')).toContainText('1');

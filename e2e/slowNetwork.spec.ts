@@ -7,8 +7,7 @@ import { Visitor } from './support/visitor.ts';
 /** Holds back a script. `requested` resolves when the page asks for it. */
 async function holdScript(page: Page, name: string): Promise<{ requested: Promise<unknown>; release: () => void }> {
   const url = `**/assets/${name}-*.js`;
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(url, (route) => released.then(() => route.continue()));
   return { requested: page.waitForRequest(url), release };
 }

@@ -213,8 +213,7 @@ test(
 /** Blocks a worker at its next reply. Resolves once it is blocked, with a function that releases it. */
 async function holdNextAnswer(page: Page, worker: Worker): Promise<() => Promise<void>> {
   const asked = page.waitForRequest('**/held');
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/held', (route) => released.then(() => route.fulfill({ body: '' })), { times: 1 });
   await worker.evaluate(() => {
     // A node replies through a MessagePort, and the engine through `self.postMessage`.

@@ -267,8 +267,7 @@ test('a failure or remark says which run and which function it is about', { tag:
 test('the task appears even if playback leaves React no idle time', { tag: '@full' }, async ({ page }) => {
   await EditorPageObject.prepare(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/TaskColumn-*.js', (route) => released.then(() => route.continue()));
   await page.goto('./#write=vote');
   const column = page.getByRole('region', { name: 'Task' });

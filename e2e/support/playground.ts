@@ -254,7 +254,7 @@ export class Playground {
   }
 
   async expectDicts(nodes: readonly string[], key: string, value: string): Promise<void> {
-    for (const node of nodes) await expect(this.dict(node, key)).toHaveText(new RegExp(`${escapeRegExp(value)}$`));
+    for (const node of nodes) await expect(this.dict(node, key)).toHaveText(new RegExp(`${RegExp.escape(value)}$`));
   }
 
   // The stage
@@ -492,8 +492,4 @@ export async function centerOf(element: Locator): Promise<Point> {
   const box = await element.boundingBox();
   if (box === null) throw new Error('It is not on the screen.');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -24,8 +24,7 @@ export async function holdRepliesTo(page: Page, name: string): Promise<HeldRepli
 /** Runs in the page. */
 function holdInPage({ name, heartbeatMs }: { name: string; heartbeatMs: number }): HeldReplies {
   const post = Reflect.get(MessagePort.prototype, 'postMessage') as (...all: unknown[]) => void;
-  let onArrival = (): void => undefined;
-  const arrival = new Promise<void>((resolve) => (onArrival = resolve));
+  const { promise: arrival, resolve: onArrival } = Promise.withResolvers<void>();
   let release: (() => void) | null = null;
 
   function hold(port: MessagePort): () => void {

@@ -65,10 +65,7 @@ function filesMatching(pattern: string, folder: string, isWindows: boolean): str
 }
 
 function nameShape(part: string, ignoresCase: boolean): RegExp {
-  const source = part
-    .replaceAll(/[$()+.[\\\]^{|}]/g, String.raw`\$&`)
-    .replaceAll('?', '.')
-    .replaceAll(/\*+/g, '.*');
+  const source = part.replaceAll(/\*+|\?|[^*?]+/g, (piece) => (piece === '?' ? '.' : piece.startsWith('*') ? '.*' : RegExp.escape(piece)));
   return new RegExp(`^${part.startsWith('.') ? '' : String.raw`(?!\.)`}${source}$`, ignoresCase ? 'isu' : 'su');
 }
 

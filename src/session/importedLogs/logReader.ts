@@ -97,11 +97,11 @@ export function importLogsInWorker(
       }
     }
   });
-  let onCancel: (result: LogImportResult) => void;
+  const cancelled = Promise.withResolvers<LogImportResult>();
   return {
-    done: Promise.race([thread.done, new Promise<LogImportResult>((resolve) => (onCancel = resolve))]),
+    done: Promise.race([thread.done, cancelled.promise]),
     cancel: () => {
-      onCancel({ kind: 'cancelled' });
+      cancelled.resolve({ kind: 'cancelled' });
       thread.cancel();
       slowLineSearch?.cancel();
     },

@@ -131,8 +131,8 @@ it('in an exercise, keeps a notice about the code while the verdict opens its ru
 
 it('doesn’t open a file that is still being read when the user goes to Explore', async () => {
   await openEditorAt();
-  let finishReading = (_text: string): void => undefined;
-  vi.spyOn(decodeBytes, 'readFileText').mockReturnValue(new Promise((resolve) => (finishReading = resolve)));
+  const { promise: reading, resolve: finishReading } = Promise.withResolvers<string>();
+  vi.spyOn(decodeBytes, 'readFileText').mockReturnValue(reading);
   let chooseFile = (): void => undefined;
   vi.spyOn(files, 'chooseFiles').mockImplementation((take) => (chooseFile = () => take([new File([''], 'slow.js')])));
   await chooseFromFileMenu('Open a file…');

@@ -46,8 +46,8 @@ afterEach(() => {
 it('copyToClipboard copies a string, or a promise that resolves after the click', async () => {
   await click(() => copyToClipboard('a link'));
   expect(has).toBe('a link');
-  let tell = (_text: string): void => undefined;
-  const done = click(() => copyToClipboard(new Promise((resolve) => (tell = resolve))));
+  const { promise: text, resolve: tell } = Promise.withResolvers<string>();
+  const done = click(() => copyToClipboard(text));
   tell('a scenario');
   await done;
   expect(has).toBe('text/plain: a scenario');

@@ -72,9 +72,9 @@ export async function provideWebWorkers(name: WorkerName): Promise<WebWorkers> {
   return {
     running: () => running.size,
     hold: () => {
-      let release: () => void;
-      released = new Promise((resolve) => (release = resolve));
-      return () => release();
+      const { promise, resolve } = Promise.withResolvers<void>();
+      released = promise;
+      return resolve;
     },
   };
 }

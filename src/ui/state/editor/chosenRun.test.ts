@@ -48,8 +48,7 @@ it('a run that is still opening for a later navigation is a later choice', async
 });
 
 it('doesn’t wait for a move in the history that waits for the caller', async () => {
-  let finishFirstMove = (): void => undefined;
-  const firstMove = new Promise<void>((resolve) => (finishFirstMove = resolve));
+  const { promise: firstMove, resolve: finishFirstMove } = Promise.withResolvers<void>();
   navigationStore.setState({ historyHandled: firstMove });
   const hasChosenAnother = watchForLaterRun(page);
   const secondMove = firstMove.then(() => undefined);

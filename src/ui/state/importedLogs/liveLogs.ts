@@ -20,8 +20,7 @@ let following: Following | undefined;
 /** Starts following, unless that has happened. It ends if the input isn't a log, or when the user opens other logs. */
 export function followLiveLogs(): Following {
   if (following !== undefined) return following;
-  let resolveOpened: (isOpen: boolean) => void;
-  const opened = new Promise<boolean>((resolve) => (resolveOpened = resolve));
+  const { promise: opened, resolve: resolveOpened } = Promise.withResolvers<boolean>();
   following = { opened, opensAsFile: receiveUpdates(() => resolveOpened(true)).finally(() => resolveOpened(false)) };
   return following;
 }
