@@ -27,6 +27,8 @@ export function SliderTrack({ label, format, ...slider }: SliderProps) {
   return (
     <Radix.Root
       className={styles.root}
+      // A vertical swipe scrolls. Radix's own inline style would prevent that.
+      style={{ touchAction: 'pan-y' }}
       aria-label={label}
       {...slider}
       onPointerDown={() => (beforePress.current = slider.value)}
