@@ -75,7 +75,7 @@ export default defineConfig({
       '--max-semi-space-size=64',
       '--single-threaded-gc',
       '--no-allocation-site-pretenuring',
-      // Each new kind of run makes V8 optimise the simulation again. With less inlining that costs half as much, and the code is as fast.
+      // Each new kind of run makes V8 optimise the simulation again. With less inlining that costs less.
       '--max-inlined-bytecode-size-cumulative=100',
     ],
     // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.

@@ -1,7 +1,7 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
-import { Playground } from './support/playground.ts';
+import { Playground, SPEED_BUTTON } from './support/playground.ts';
 
 async function busyPage(page: Page): Promise<Playground> {
   const playground = await Playground.open(page);
@@ -68,7 +68,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await page.keyboard.press('Escape');
       await expect(dialog).toBeHidden();
     }
-    for (const name of [/properties hold$/, /^Network: /, 'Show the recent requests', /^Speed, /]) {
+    for (const name of [/properties hold$/, /^Network: /, /y = 2 waiting for a majority/, SPEED_BUTTON]) {
       await page.getByRole('button', { name }).click();
       await expect(page.getByRole('dialog')).toBeVisible();
       expect(await accessibilityViolationsInBothThemes(page, '[role=dialog]')).toEqual([]);

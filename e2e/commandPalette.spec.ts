@@ -60,7 +60,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       await expect(page.getByRole('dialog')).toContainText(/more than half/i);
       await playground.key('Escape');
       await find('1/100');
-      await expect(page.getByRole('button', { name: 'Speed, 1/100×' })).toBeVisible();
+      await expect(page.getByRole('button', { name: '1/100 speed' })).toBeVisible();
       await find('figure 8 overwritten');
       await expect(page.getByText('Figure 8: an entry on a majority, overwritten').first()).toBeVisible();
     });

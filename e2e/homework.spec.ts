@@ -82,7 +82,7 @@ test('a task from this run, done on a phone, comes back as a link and is graded'
   await expect(page.getByRole('row', { name: 'row 3' })).toContainText('unreadable');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page
-    .getByRole('button', { name: `Open the run of ${NAME}` })
+    .getByRole('button', { name: `Open run of ${NAME}` })
     .first()
     .click();
   const told = page.getByRole('region', { name: 'Homework' });
@@ -120,7 +120,7 @@ test('the teacher gets their own run back after viewing an answer', { tag: '@ful
   const playground = await Playground.open(page);
   await playground.chooseFromNodeMenu('S5', 'Crash');
   await openHomeworkAnswers(page, answerUrl(await makeAnswer(await makeTask(), 'Ada')));
-  await page.getByRole('button', { name: 'Open the run of Ada' }).click();
+  await page.getByRole('button', { name: 'Open run of Ada' }).click();
   await page.getByRole('button', { name: 'All answers' }).click();
   await page.getByRole('button', { name: 'Back to your run' }).click();
   await playground.expectRole('S5', 'down');

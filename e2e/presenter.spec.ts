@@ -69,7 +69,7 @@ test('numeric answer options are labelled, and the logs stay closed until L is p
   await expect(slide).toBeVisible();
   await playground.idle();
   await page.getByRole('button', { name: 'Next' }).click();
-  await expect(slide.getByRole('button', { name: /^S1: 1, S2: 3/ })).toBeVisible();
+  await expect(slide.getByRole('button', { name: /^[A-D], S1: 1, S2: 3/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Find out' })).toBeVisible();
   await expect(page.getByRole('banner').getByRole('navigation').getByRole('button')).toHaveText(['Notes', 'Help']);
   const logs = page.getByRole('region', { name: 'Logs' });
@@ -156,7 +156,7 @@ test('hands are counted with mouse and keyboard together, and stay while the ans
   await page.getByRole('button', { name: 'Next' }).click();
   await expect(slide).toContainText('Who will lead term 2?');
   await page.keyboard.type('a12\n');
-  await slide.getByRole('button', { name: /^no node/ }).click();
+  await slide.getByRole('button', { name: /^D, no node/ }).click();
   await page.keyboard.type('15\n');
   const counts = [/^AS112$/, /^BS2$/, /^CS3$/, /^Dno node15$/];
   await expect(slide.getByRole('listitem')).toHaveText(counts);

@@ -1,5 +1,5 @@
 /** Tests the page for a user who prefers reduced motion. browsers.config.ts starts Firefox and WebKit with that setting for this file. */
-import { Playground } from './support/playground.ts';
+import { Playground, SPEED_BUTTON } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ everything: true });
@@ -20,7 +20,7 @@ test('with reduced motion a write is replicated, and nothing is animated', { tag
   const width = await page.getByRole('group', { name: 'Inspector' }).evaluate((panel) => panel.getBoundingClientRect().width);
   expect(width).toBeGreaterThan(300);
   // A duration of zero isn't enough: a popover that waits for its animation to end might never close.
-  await page.getByRole('button', { name: /^Speed, / }).click();
+  await page.getByRole('button', { name: SPEED_BUTTON }).click();
   const popover = page.getByRole('dialog', { name: 'Speed' });
   expect(await popover.evaluate((panel) => getComputedStyle(panel).animationName)).toBe('none');
   await page.keyboard.press('Escape');

@@ -2,7 +2,7 @@
 import { expect, type Page, test } from './support/test.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Fingers } from './support/fingers.ts';
-import { centerOf, Playground } from './support/playground.ts';
+import { centerOf, Playground, SPEED_BUTTON } from './support/playground.ts';
 import { storyWords } from '../src/i18n/en/story.ts';
 
 const column = (page: Page) => page.getByRole('region', { name: 'Story' });
@@ -57,8 +57,8 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await expect(playground.headline).toHaveText('No node leads term 1.');
     await expect(chapters(page)).toHaveText('Chapters');
 
-    await page.getByRole('button', { name: /^Speed, / }).click();
-    await page.getByRole('button', { name: 'As fast as it can' }).click();
+    await page.getByRole('button', { name: SPEED_BUTTON }).click();
+    await page.getByRole('button', { name: 'max: as fast as it can' }).click();
     await page.keyboard.press('Escape');
     await playground.playButton('Play').click();
     await expect(chapters(page)).toHaveText('1 of 5');

@@ -203,7 +203,7 @@ test(
     await page.getByRole('textbox', { name: 'Links or a table' }).fill(`${half}\n${whole}`);
     await page.getByRole('button', { name: 'Grade answers' }).click();
     await expect(page.getByRole('row', { name: 'Ben' })).toContainText('not run');
-    await page.getByRole('button', { name: 'Open the code of Ben' }).click();
+    await page.getByRole('button', { name: 'Open code of Ben' }).click();
     await page.getByRole('button', { name: 'Run it', exact: true }).click();
     const told = page.getByRole('region', { name: 'Task' });
     await expect(told).toContainText('Ben’s answer');

@@ -1,7 +1,7 @@
 /** Browser tests of the shortcuts and Find results that no feature's own journey uses. */
 import { FreePlayPage } from '../support/freePlayPage.ts';
 import { composeText, pressInLayout } from '../support/keyboardLayouts.ts';
-import { Playground } from '../support/playground.ts';
+import { Playground, SPEED_BUTTON } from '../support/playground.ts';
 import { expect, test } from '../support/test.ts';
 
 test('keys and Find move through time', { tag: '@full' }, async ({ page }) => {
@@ -33,7 +33,7 @@ test('keys and Find move through time', { tag: '@full' }, async ({ page }) => {
 
   await playground.find('5x');
   await playground.key('[');
-  await expect(playground.button(/^Speed, /)).toHaveAccessibleName(/, 2×/);
+  await expect(playground.button(SPEED_BUTTON)).toHaveAccessibleName(/^2× speed/);
 });
 
 test('keys and Find act on the selected node and on the network', { tag: '@full' }, async ({ page }) => {

@@ -253,7 +253,7 @@ test('answers are read from a file, and their grades are saved as CSV', { tag: '
   await test.step('a run, with the moment at which each goal was reached', async () => {
     await openFile(`name,link\r\nAda,${answerUrl(await makeAnswer(await makeTask(), 'Ada'))}\r\n`);
     expect(await download(page, 'Save as CSV')).toMatch(/name,verdict,actions.*\s+Ada,passed,1,/);
-    await button(page, 'Open the run of Ada').click();
+    await button(page, 'Open run of Ada').click();
     const nodes = (role: string) => button(page.getByRole('region', { name: 'Cluster' }), new RegExp(`^S\\d, ${role}`));
     await expect(nodes('leader')).toHaveCount(1);
     await button(page, /^Go to when this was reached: S\d is down/).click();

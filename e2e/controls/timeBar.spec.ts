@@ -1,7 +1,7 @@
 /** Browser tests of the timeline's gestures, the playback controls and the frame around them. In the default run, S2 leads term 1. */
 import { FreePlayPage } from '../support/freePlayPage.ts';
 import { keepNotices } from '../support/notices.ts';
-import { centerOf, Playground } from '../support/playground.ts';
+import { centerOf, Playground, SPEED_BUTTON } from '../support/playground.ts';
 import { expect, type Locator, type Page, test } from '../support/test.ts';
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
@@ -127,9 +127,9 @@ test('slow playback skips a wait, and the leader’s knowledge and the help open
   const playground = await FreePlayPage.open(page);
   await playground.elect();
   await test.step('the slowest speed offers to skip to the next event', async () => {
-    await button(page, /^Speed, /).click();
+    await button(page, SPEED_BUTTON).click();
     await page.getByRole('slider', { name: 'Speed' }).press('Home');
-    await expect(button(page, /^Speed, /)).toHaveAccessibleName('Speed, 1/1000×');
+    await expect(button(page, SPEED_BUTTON)).toHaveAccessibleName('1/1000 speed');
     await page.keyboard.press('Escape');
     const skip = button(page, 'Skip to the next event');
     await playground.playUntil(

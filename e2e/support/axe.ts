@@ -7,6 +7,12 @@ import { waitForSelector } from './waiting.ts';
 /** The axe rules whose result depends on the theme. */
 const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 
+/**
+ * Nodes and log cells show changing data instead of a label: a countdown, or `t1` for a term. Their names start with the node's
+ * name and leave out the countdown, which a screen reader would keep repeating.
+ */
+const SHOWS_DATA = /\bdata-testid="node-|\brole="gridcell"/;
+
 /** Returns the minified source of the axe version that `@axe-core/playwright` depends on. */
 function minifiedAxe(): string {
   const builder = createRequire(import.meta.url).resolve('@axe-core/playwright');
@@ -28,7 +34,9 @@ export async function accessibilityViolations(page: Page, within = 'html', rules
   const axe = new AxeBuilder({ page, axeSource: 'undefined' }).include(within).setLegacyMode(true);
   const { violations } = await axe.options({ resultTypes: ['violations'], ...(rules === undefined ? {} : { runOnly: rules }) }).analyze();
   return violations.flatMap(({ id, help, nodes }) =>
-    nodes.map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.html.slice(0, 160)}`),
+    nodes
+      .filter(({ html }) => id !== 'label-content-name-mismatch' || !SHOWS_DATA.test(html))
+      .map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.html.slice(0, 160)}`),
   );
 }
 

@@ -31,6 +31,9 @@ export interface Point {
   readonly y: number;
 }
 
+/** Matches the name of the button that shows the playback speed. */
+export const SPEED_BUTTON = /^(top|[\d./×]+) speed/;
+
 export type RoleLabel = 'leader' | 'old leader' | 'follower' | 'candidate' | 'learner' | 'down' | 'frozen';
 
 export class Playground {
@@ -125,17 +128,16 @@ export class Playground {
 
   /** Chooses a playback speed from the speed menu. */
   async setSpeed(preset = '1×'): Promise<void> {
-    const button = this.page.getByRole('button', { name: /^Speed, / });
-    await button.click();
+    await this.page.getByRole('button', { name: SPEED_BUTTON }).click();
     await this.page.getByRole('button', { name: preset, exact: true }).click();
-    await expect(button).toHaveAccessibleName(`Speed, ${preset}`);
+    await expect(this.page.getByRole('button', { name: preset, exact: true, pressed: true })).toBeVisible();
     await this.page.getByRole('heading', { name: 'Raft Playground' }).click();
     await expect(this.page.getByRole('button', { name: preset, exact: true })).toBeHidden();
   }
 
   /** Chooses how far a step goes, from the menu in the open time bar. */
   async stepBy(unit: string): Promise<void> {
-    await this.page.getByRole('button', { name: /^step by / }).click();
+    await this.page.getByRole('button', { name: /^(auto step|step by )/ }).click();
     await this.page.getByRole('menuitem', { name: new RegExp(`^${unit}`) }).click();
   }
 
@@ -374,7 +376,7 @@ export class Playground {
 
   /** The client bar's button that shows the newest request. */
   get newestRequest(): Locator {
-    return this.page.getByRole('button', { name: 'Show the recent requests' });
+    return this.page.getByTitle('Show the recent requests');
   }
 
   /** Chooses an item from the menu of the stage's *Partition* button. */

@@ -6,6 +6,7 @@ import { knownBugScenarios } from '../../src/scenarios/scenarioZoo.ts';
 import { scrollToEndOfText } from './lessons.ts';
 import { expect } from './test.ts';
 import type { Visitor } from './visitor.ts';
+import { SPEED_BUTTON } from './playground.ts';
 
 export interface ShippedStory {
   /** The key of its card in the library, such as `scenario/raftos-lab`. */
@@ -61,7 +62,7 @@ export async function playStory(visitor: Visitor, { key, text }: ShippedStory, s
 }
 
 async function chooseSpeed(visitor: Visitor, preset: string): Promise<void> {
-  await visitor.press(/^Speed, /);
+  await visitor.press(SPEED_BUTTON);
   await visitor.press(preset);
-  await visitor.press(`Speed, ${preset}`);
+  await visitor.press(SPEED_BUTTON);
 }

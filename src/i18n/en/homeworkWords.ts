@@ -305,7 +305,7 @@ export const homeworkWords = {
     of: (part: number, whole: number) => `${part} of ${whole}`,
     notCounted: DUPLICATE_HOMEWORK_LABEL,
     figures: (fewest: number, median: number) => `fewest actions ${fewest}, median ${median}`,
-    open: (name: string) => `Open the run of ${name}`,
+    open: (name: string) => `Open run of ${name}`,
     openShort: 'Open run',
     fileName: 'homework.csv',
   },

@@ -21,6 +21,8 @@ export const playbackWords = {
     label: 'step by',
     title: 'How far a step goes (, finer . coarser)',
     by: (unit: StepUnit) => (unit === 'auto' ? 'auto step' : `by ${unit}`),
+    /** The menu button's name, which contains the text of `by` so that voice control finds it. */
+    spoken: (unit: StepUnit) => (unit === 'auto' ? 'auto step' : `step by ${unit}`),
     names: {
       auto: 'auto',
       event: 'event',
@@ -58,7 +60,7 @@ export const playbackWords = {
   speedText,
   speedWords,
   /** Formats a speed for screen readers. */
-  speedSpoken: (speed: number) => (speed === Infinity ? 'As fast as it can' : speedText(speed)),
+  speedSpoken: (speed: number) => (speed === Infinity ? 'max: as fast as it can' : speedText(speed)),
   speedSentence,
   fastest: 'as fast as it can',
 };

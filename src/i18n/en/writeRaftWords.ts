@@ -327,7 +327,7 @@ export const writeRaftCourseWords = {
     notSaved: 'This browser can’t save the grades, so a crash would lose them. Use “Save as CSV”.',
     editorTests: 'This is the editor’s verdict. A grade comes from the table of all answers, which also uses your seed.',
     stop: 'Stop',
-    open: (name: string) => `Open the code of ${name}`,
+    open: (name: string) => `Open code of ${name}`,
     openShort: 'Open code',
     needsFlag: 'These answers are code, and judging them runs it on this machine. To do that, add --run-code.',
     columns,

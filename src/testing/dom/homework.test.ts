@@ -92,7 +92,7 @@ it('carries a task from the form to two students, and their answers to the table
   await clickIn(answers, 'Save as CSV');
   expect(download).toHaveBeenCalledWith(expect.stringContaining('Ann,passed,2,0.03,,3'), 'homework.csv', 'text/csv');
 
-  await clickIn(answers, 'Open the run of Ann');
+  await clickIn(answers, 'Open run of Ann');
   expect(textsIn(sheet(), 'header p, li')).toEqual(['Ann’s answer', 'S1 is down0.030 s', 'S3 is down0.020 s']);
   await clickIn(sheet(), 'Go to when this was reached: S3 is down');
   expect(await cluster.now()).toMatchObject({ time: 120, nodes: { S1: { up: true }, S3: { up: false } } });

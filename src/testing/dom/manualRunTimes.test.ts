@@ -40,7 +40,7 @@ it('labels a partition and a deleted entry without a time', async () => {
 it('lists requests without a time or a duration', async () => {
   await openManualRun();
   expect.soft(document.querySelector('[data-region=client]')?.innerHTML).not.toContain('at once');
-  await user.click(screen.getByLabelText('Show the recent requests'));
+  await user.click(screen.getByTitle('Show the recent requests'));
   const requests = textOf(screen.getByLabelText('Recent requests, newest first'));
   expect(requests).toContain('to S1');
   expect(requests).not.toMatch(/0\.000|at once/);

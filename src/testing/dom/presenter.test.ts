@@ -56,7 +56,7 @@ it('counts two votes in a lecture, which the speaker notes follow and control', 
   expect(textsIn(slide(), 'h2')).toEqual(['Who will lead term 2?']);
 
   await user.keyboard('a12{Backspace}4{Enter}c3{Enter}');
-  await clickIn(slide(), 'no node: 0 hands, one more');
+  await clickIn(slide(), 'D, no node: 0 hands, one more');
   await clickIn(slide(), 'One hand less for: S3');
   expect(hands()).toEqual(['14', '', '2', '1']);
   expect(slide().textContent).toContain('17 hands');

@@ -53,7 +53,7 @@ it('sends each operation with its fields to the chosen node, and refuses an empt
 
   await send({ Operation: 'read', key: 'x', Read: 'local', 'Target node': 'node S3' });
   expect(newest()).toMatchObject({ op: 'read', to: 'S3', key: 'x', mode: 'local' });
-  expect(labelled('Show the recent requests').textContent).toBe('read x (local) is apple, perhaps stale');
+  expect(screen.getByTitle('Show the recent requests').textContent).toBe('read x (local) is apple, perhaps stale');
 });
 
 it('resends a request after a redirect, and applies a retry only once in a session', async () => {
@@ -72,7 +72,7 @@ it('resends a request after a redirect, and applies a retry only once in a sessi
     { to: 'S2', command, status: 'pending' },
   ]);
 
-  await user.click(labelled('Show the recent requests'));
+  await user.click(screen.getByTitle('Show the recent requests'));
   const list = labelled('Recent requests, newest first');
   await user.click(within(labelled('Requests')).getByRole('switch'));
   await user.click(labelled('Retry', list));
@@ -88,5 +88,5 @@ it('resends a request after a redirect, and applies a retry only once in a sessi
     '20 ms',
   ]);
   expect(textsIn(list, 'li:last-child > span')).toEqual(['y = pear', 'to S2 at 0.115 s', 'got OK at index 4', '20 ms']);
-  expect(labelled('Show the recent requests').textContent).toMatch(/at index 7, not applied again$/);
+  expect(screen.getByTitle('Show the recent requests').textContent).toMatch(/at index 7, not applied again$/);
 });

@@ -11,7 +11,7 @@ it('steps in both directions by the chosen unit, and through the events of one n
   const position = () => state().frame.eventCount;
 
   await user.keyboard('{Shift>}T{/Shift}');
-  await user.click(labelled('step by auto'));
+  await user.click(labelled('auto step'));
   await choose('commit');
   await user.click(labelled('Previous commit'));
   expect(position()).toBe(eventOf('S2', 135));
@@ -37,7 +37,7 @@ it('steps in both directions by the chosen unit, and through the events of one n
 it('sets the speed by presets, the slider and keys, and plays, skips a wait and pauses', async () => {
   const { page } = await openSampleRun();
   const playback = () => page.store.getState();
-  const button = labelled('Speed, 1/20×');
+  const button = screen.getByRole('button', { name: '1/20 speed' });
 
   // Two steps faster and three slower. `[[` types one bracket.
   await user.keyboard(']][[[[[[');

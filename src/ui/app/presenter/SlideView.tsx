@@ -62,7 +62,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
               className={styles.answer}
               disabled={right !== null}
               aria-keyshortcuts={answerLetter(i)}
-              aria-label={right === i ? `${text}, ${words.right}, ${words.hands(raised)}` : words.oneMore(text, raised)}
+              aria-label={`${answerLetter(i)}, ${right === i ? `${text}: ${words.hands(raised)}, ${words.right}` : words.oneMore(text, raised)}`}
               onClick={() => count(i, 1)}
             >
               <kbd>{answerLetter(i)}</kbd>

@@ -112,7 +112,7 @@ function RequestHistory({ client }: { client: ClientBarState }) {
             onOpenChange={setOpen}
             className={requestsStyles.surface ?? ''}
             trigger={
-              <button type="button" className={requestsStyles.newest} aria-label={words.show}>
+              <button type="button" className={requestsStyles.newest} title={words.show}>
                 <NewestRequestSummary request={newest} />
                 <ChevronUp size={14} aria-hidden />
               </button>

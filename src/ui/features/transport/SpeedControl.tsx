@@ -22,12 +22,7 @@ export function SpeedControl() {
       side="top"
       align="start"
       trigger={
-        <button
-          type="button"
-          className={styles.button}
-          aria-label={words.speedLabel(speed)}
-          title={reached === null ? words.speedTitle : slower.long(words.speedText(reached))}
-        >
+        <button type="button" className={styles.button} title={reached === null ? words.speedTitle : slower.long(words.speedText(reached))}>
           {words.speedWords(speed)}
           {reached !== null && <span className={styles.reached}> {slower.short(words.speedText(reached))}</span>}
         </button>

@@ -67,7 +67,7 @@ export function StepUnitMenu() {
     <TextMenu
       label={words.label}
       title={words.title}
-      aria-label={`${words.label} ${words.names[stepUnit]}`}
+      aria-label={words.spoken(stepUnit)}
       align="start"
       entries={stepUnits.map((each) => ({
         label: words.names[each],
