@@ -212,32 +212,40 @@ async function browserRows(sections: ReadonlySet<string>, scratch: string): Prom
   return rows;
 }
 
-async function allRows({ sections, etcd, rounds }: BenchArguments, scratch: string): Promise<BenchRow[]> {
-  return [
-    ...(sections.has('core') ? await benchmarkCoreAgainstEtcd(etcd, rounds, scratch) : []),
-    ...(sections.has('simulation') ? simulationRows() : []),
-    ...(sections.has('seek') ? seekRows() : []),
-    ...(sections.has('fuzz') ? fuzzRows() : []),
-    ...(sections.has('hunt') ? benchmarkBugDetection() : []),
-    ...(sections.has('explore') ? exploreRows() : []),
-    ...(sections.has('linearizability') ? linearizabilityRows() : []),
-    ...(sections.has('ask') ? experimentRows() : []),
-    ...(sections.has('failover') ? await benchmarkFailoverTimes() : []),
-    ...(sections.has('judge') ? benchmarkGrader() : []),
-    ...(sections.has('import') ? benchmarkLogImport() : []),
-    ...(sections.has('live') ? benchmarkLiveLogs() : []),
-    ...(['workers', 'page', 'import-page', 'sandbox', 'clip'].some((name) => sections.has(name))
-      ? await browserRows(sections, scratch)
-      : []),
-  ];
+/** Measures the chosen sections, and names each as it starts, because some take minutes. */
+async function allRows({ sections, etcd, rounds }: BenchArguments, scratch: string, terminal: Terminal): Promise<BenchRow[]> {
+  const inNode: Record<string, () => readonly BenchRow[] | Promise<readonly BenchRow[]>> = {
+    core: () => benchmarkCoreAgainstEtcd(etcd, rounds, scratch),
+    simulation: simulationRows,
+    seek: seekRows,
+    fuzz: fuzzRows,
+    hunt: benchmarkBugDetection,
+    explore: exploreRows,
+    linearizability: linearizabilityRows,
+    ask: experimentRows,
+    failover: benchmarkFailoverTimes,
+    judge: benchmarkGrader,
+    import: benchmarkLogImport,
+    live: benchmarkLiveLogs,
+  };
+  const rows: BenchRow[] = [];
+  for (const [name, measure] of Object.entries(inNode)) {
+    if (!sections.has(name)) continue;
+    terminal.printError(`Measuring ${name} …`);
+    rows.push(...(await measure()));
+  }
+  const inBrowser = [...sections].filter((name) => !(name in inNode));
+  if (inBrowser.length === 0) return rows;
+  terminal.printError(`Measuring ${inBrowser.join(', ')} …`);
+  return [...rows, ...(await browserRows(sections, scratch))];
 }
 
-async function report(given: BenchArguments): Promise<string> {
+async function report(given: BenchArguments, terminal: Terminal): Promise<string> {
   const scratch = mkdtempSync(join(tmpdir(), 'raft-bench-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
   const processor = cpus()[0]?.model ?? 'unknown processor';
   const machine = `Node ${process.version}, ${cpus().length} × ${processor}, ${new Date().toISOString().slice(0, 10)}`;
-  if (given.against === null) return `${formatBenchMarkdownTable(await allRows(given, scratch))}\n\n${machine}`;
+  if (given.against === null) return `${formatBenchMarkdownTable(await allRows(given, scratch, terminal))}\n\n${machine}`;
   const commit = resolveCommit(given.against);
   const table = formatBenchMarkdownTable(await benchmarkAgainstGitCommit({ ...given, commit, scratch }));
   const method = `The working tree against ${commit}, in processor time: medians of ${given.rounds} paired rounds.`;
@@ -249,8 +257,8 @@ const childMeasurement = CHILD_MEASUREMENTS.find((kind) => kind === args[0]);
 if (childMeasurement !== undefined) await runChildMeasurement(childMeasurement);
 else if (args[0] === WORKLOAD_TIMING_SUBCOMMAND) console.log(await timeWorkload(JSON.parse(args[1] ?? '') as Workload, args[2] ?? ''));
 else {
-  const command = defineCommand(BENCH_COMMAND_SPEC, async (parsed, { print }: Terminal) => {
-    print(`${await report(readBenchArguments(parsed))}\n`);
+  const command = defineCommand(BENCH_COMMAND_SPEC, async (parsed, terminal: Terminal) => {
+    terminal.print(`${await report(readBenchArguments(parsed), terminal)}\n`);
     return EXIT_CODES.ok;
   });
   // Exit explicitly, because the page's server may still be listening.
