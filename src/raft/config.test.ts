@@ -98,6 +98,14 @@ describe('a node’s role in the configuration', () => {
     expect(node.role).toBe('learner');
   });
 
+  it('P6: a promoted learner is a learner again when its promotion is truncated', () => {
+    const node = createTestNode({ id: 'S4', learners: ['S4'] });
+    deliver(node, append(1, 0, 0, [entry(1, 1, wide)]), 100);
+    expect(node.role).toBe('follower');
+    deliver(node, append(2, 0, 0, entriesWithTerms([2])), 200);
+    expect([node.role, node.electionDeadline]).toEqual(['learner', null]);
+  });
+
   it('T4.2.2: a removed voter keeps its election timer until the removal is committed', () => {
     const node = createTestNode();
     deliver(node, append(1, 0, 0, [entry(1, 1, narrow)]), 100);

@@ -93,6 +93,14 @@ describe('a follower that needs compacted entries', () => {
     expect(chunk.data.length).toBeGreaterThan(0);
   });
 
+  it('P7: counts as catching up from its first reply, if the leader compacts automatically', () => {
+    const node = leading({ snapshotChunkBytes: 50, snapshotThreshold: 10 });
+    deliver(node, lacksAll, 1010);
+    expect(node.progress['S2']?.recovery).toBeNull();
+    deliver(node, snapshotReply(3, { term: 2, installed: false, nextOffset: 50 }), 1020);
+    expect(node.progress['S2']?.recovery).toMatchObject({ snapshotIndex: 3, phase: 'catchingUp' });
+  });
+
   it('Fig. 13: gets a single, final chunk if the snapshot is exactly the chunk size', () => {
     const { data } = leading().snapshot ?? expect.fail();
     const node = leading({ snapshotChunkBytes: data.length });
