@@ -92,7 +92,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.send({ key: 'x', value: '1', to: follower });
     await expect(playground.newestRequest).toContainText(`${follower} is not the leader`);
     await expect(playground.newestRequest).toContainText(leader);
-    await page.getByRole('button', { name: `Ask ${leader}` }).click();
+    await page.getByRole('button', { name: `Ask ${leader}`, exact: true }).click();
     await playground.cluster.agreement();
     await playground.expectDicts(await playground.nodes(), 'x', '1');
     await expect(playground.newestRequest).toContainText('got OK at index 2');

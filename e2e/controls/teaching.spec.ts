@@ -147,7 +147,7 @@ test('a lecture goes back as well as on, with a second vote and a spotlight', { 
   await test.step('a count is corrected, and the class votes again', async () => {
     await press(page, 'Next', 'Who will lead term 2?');
     await page.keyboard.type('a5\n');
-    await button(slide, /^S1:/).hover();
+    await button(slide, /^A, S1:/).hover();
     await press(page, 'One hand less for: S1', '4 hands');
     await page.keyboard.type('vc9\n');
     await expect(notes.getByRole('main')).toContainText('Hands 0, 0, 9, 0. Before: 4, 0, 0, 0.');
