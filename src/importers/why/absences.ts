@@ -102,8 +102,7 @@ export function classifyAbsence(
   until: LogTimeMs,
   back: LossEvidenceLine | undefined,
 ): MemberStateSpan | undefined {
-  // In Node 20, adding fields after a leading spread is many times slower, and gives each object a hidden class of its own.
-  const ended = { member, until, back, ...absence };
+  const ended = { ...absence, member, until, back };
   const found =
     asDeclared(evidence, ended) ??
     (isDown(absence) || back?.kind === 'start' ? asDown(evidence, ended) : (asFrozen(evidence, ended) ?? asUnreachable(evidence, ended)));
