@@ -39,7 +39,7 @@ import type {
   Program,
 } from '@babel/types';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
+import { MUTATING_COLLECTION_METHODS, UserCodeError, type RuntimeCheckSite, type DiagnosticWithoutLine } from './runtimeChecks.ts';
 import { truncateText } from './describeValue.ts';
 import {
   stripParensAndCasts,
@@ -61,9 +61,10 @@ import { diagnoseUnknownName } from './unknownName.ts';
 const TYPE_ONLY_NODES =
   /^TS(TypeAnnotation|TypeParameter\w+|InterfaceDeclaration|TypeAliasDeclaration|DeclareFunction|DeclareMethod|IndexSignature)$/;
 const LOOP_NODES = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
-const MUTATING_METHODS = new Set(
-  'push pop shift unshift splice sort reverse fill copyWithin add set delete clear getOrInsert getOrInsertComputed'.split(' '),
-);
+const MUTATING_METHODS = new Set([
+  ...'push pop shift unshift splice sort reverse fill copyWithin'.split(' '),
+  ...MUTATING_COLLECTION_METHODS,
+]);
 
 /**
  * Generates instrumented JavaScript from the syntax tree of one user source. Subclasses can add instrumentation by overriding the
@@ -155,9 +156,10 @@ export class SourceInstrumenter {
       case 'ObjectProperty':
         return `${this.#emitKey(node.key, node.computed)}:${this.emit(node.value)}`;
       case 'ArrayExpression':
-        return this.emitVerbatim(node, (one) =>
-          one.type === 'SpreadElement' ? `...$$copied(${this.#emitIterable(one.argument)})` : this.emit(one),
-        );
+        return `($$created(${this.emitVerbatim(node, (one) => this.#emitListItem(one))}))`;
+      case 'ObjectExpression':
+      case 'RegExpLiteral':
+        return `($$created(${this.emitVerbatim(node)}))`;
       case 'VariableDeclarator': {
         const { id, init } = node;
         if (init === null || init === undefined) return this.#emitPattern(id);
@@ -409,6 +411,9 @@ export class SourceInstrumenter {
       rejectSource({ kind: 'changesBuiltIn', name: this.excerptOf(node) }, node);
     }
     const key = `${computed ? '' : '.'}${this.#emitKey(property, computed)}`;
+    // The comma is inside the key, so that `super.add(x)` remains a call on `this`.
+    if (object.type === 'Super' && check === 'alters')
+      return `super[($$alters(this,${this.#addSite(object, { field, text: 'this' })}),"${field}")]`;
     if (object.type === 'Super' || (root !== null && check === 'has')) return `${this.emit(object)}${key}`;
     const changes = check === 'to' ? nodeFieldOf(node) : check === 'alters' ? nodeFieldOf(object) : null;
     const site = this.#addSite(object, { field, modifiedField: changes, line: syntaxNodeStartLine(property) });
@@ -424,9 +429,7 @@ export class SourceInstrumenter {
     const called = isMethod
       ? this.#emitMember(callee, MUTATING_METHODS.has(identifierNameOf(callee.property)) ? 'alters' : 'can')
       : this.emit(callee);
-    const args = node.arguments.map((one) =>
-      one.type === 'SpreadElement' ? `...$$copied(${this.#emitIterable(one.argument)})` : this.emit(one),
-    );
+    const args = node.arguments.map((one) => this.#emitListItem(one));
     this.#line = outer;
     // `Array.from({ length })` allocates all its memory before it returns, so it is charged in advance.
     if (this.excerptOf(callee) === 'Array.from' && args[0]?.startsWith('...') === false) args[0] = `$$copied(${args[0]})`;
@@ -434,6 +437,11 @@ export class SourceInstrumenter {
     const isUserFunction = callee.type === 'Identifier' && !this.#isBuiltIn(callee.name);
     const call = isUserFunction ? `${called}(${args.join()})` : `($$made(${called}(${args.join()})))`;
     return line === outer ? call : `($$back(($$.line=${line},${call}),${outer}))`;
+  }
+
+  /** Emits an argument of a call or an element of an array. */
+  #emitListItem(node: Node): string {
+    return node.type === 'SpreadElement' ? `...$$copied(${this.#emitIterable(node.argument)})` : this.emit(node);
   }
 
   #emitIterable(node: Node): string {

@@ -7,13 +7,13 @@
 import type { Program } from '@babel/types';
 import { memoizeByText } from '../base/memoizeByText.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
-import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
+import { freezeTopLevel } from './freezeTopLevel.ts';
 import {
   resetRuntimeChecks,
   runtimeCheckState,
   callUserCode,
   runtimeChecks,
-  topLevelObjectNames,
+  topLevelRegExps,
   throwDiagnostic,
   UserCodeError,
   type RuntimeCheckSite,
@@ -107,54 +107,18 @@ function runTopLevel(run: TopLevel, tree: Program, instrumenter: SourceInstrumen
   };
   resetRuntimeChecks(sites, LOOP_AND_CALL_BUDGET);
   runtimeCheckState.loading = true;
-  runtimeCheckState.loadTimeObjects = [];
   try {
     const named = callUserCode(load);
     // Listing a collection's items may run the user's own iterator.
-    const constants = callUserCode(() => freezeTopLevel(named, [module, ...runtimeCheckState.loadTimeObjects]));
+    const { keptWhileLoading, createdWhileLoading: created } = runtimeCheckState;
+    const { constants, regExps } = callUserCode(() => freezeTopLevel({ named, kept: [module, ...keptWhileLoading], created }));
+    if (regExps.length > 0) topLevelRegExps.set(sites, regExps);
     return { tree, topLevel: named, sites, diagnostics, constants };
   } finally {
     runtimeCheckState.loading = false;
-    runtimeCheckState.loadTimeObjects = [];
+    runtimeCheckState.keptWhileLoading = [];
+    runtimeCheckState.createdWhileLoading = [];
   }
-}
-
-/** Freezes everything reachable from the top level, and names each object by the path that leads to it. */
-function freezeTopLevel(named: UnvalidatedUserObject, unnamed: readonly unknown[]): TopLevelConstants {
-  const names = new Map<unknown, string>();
-  const values = new Map<string, unknown>();
-  const prototypes = new Set<unknown>();
-  const queue = [...Object.entries(named), ...unnamed.map((value, at): [string, unknown] => [`#${at}`, value])];
-  for (const [name, value] of queue) {
-    const isObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
-    if ((!isObject && typeof value !== 'symbol') || names.has(value)) continue;
-    names.set(value, name);
-    values.set(name, value);
-    if (!isObject || isBuiltIn(value)) continue;
-    topLevelObjectNames.set(value, name.startsWith('#') ? '' : name);
-    // The prototype of a generator function, or of a subclass of Set, looks like an instance but holds nothing.
-    const isPrototype = prototypes.has(value);
-    if (typeof value === 'function') prototypes.add(value.prototype);
-    // Typed arrays and iterators have mutable state that freezing doesn't protect.
-    if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, null);
-    if (!isPrototype && Symbol.iterator in value && 'next' in value) throwDiagnostic({ kind: 'stateOutside', name }, null);
-    if (value instanceof RegExp) continue;
-    Object.freeze(value);
-    const held = isPrototype ? [] : value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
-    held.forEach((item: unknown, at) => queue.push([`${name}.${at}`, item]));
-    for (const [key, field] of Object.entries(Object.getOwnPropertyDescriptors(value))) queue.push([`${name}.${key}`, field.value]);
-  }
-  return { names, values };
-}
-
-/**
- * Returns whether `value` belongs to JavaScript itself. User code can alias one, as in `const { max } = Math`, and loading must
- * not freeze it.
- */
-function isBuiltIn(value: object): boolean {
-  const maker: unknown = typeof value === 'function' ? value : Object.getOwnPropertyDescriptor(value, 'constructor')?.value;
-  if (isFrozenBuiltIn(value)) return true;
-  return value === Reflect || (typeof maker === 'function' && /\[native code\]\s*\}\s*$/.test(Function.prototype.toString.call(maker)));
 }
 
 /**

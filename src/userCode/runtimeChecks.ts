@@ -61,8 +61,9 @@ export const runtimeCheckState = {
   /** True while the top level of a source is running. */
   loading: false,
   sites: [] as readonly RuntimeCheckSite[],
-  /** Objects that functions created while the top level was running. They are frozen afterwards, since a closure may still hold them. */
-  loadTimeObjects: [] as unknown[],
+  /** The values of functions' variables while the top level was running, and all that it created. freezeTopLevel.ts freezes both. */
+  keptWhileLoading: [] as unknown[],
+  createdWhileLoading: [] as unknown[],
   /** The first error that a check threw. It is reported even if user code catches it. */
   firstError: null as UserCodeError | null,
   /** The exception that is propagating through user functions, if any. */
@@ -80,12 +81,19 @@ export function throwDiagnostic(diagnostic: DiagnosticWithoutLine, line: number 
   throw runtimeCheckState.firstError;
 }
 
+/** The regular expressions that a source's top level created, by the source's sites. A search mustn't continue where another input's ended. */
+export const topLevelRegExps = new WeakMap<readonly RuntimeCheckSite[], readonly RegExp[]>();
+
+/** The methods that change a Map, a Set or their weak kinds. */
+export const MUTATING_COLLECTION_METHODS = 'add set delete clear getOrInsert getOrInsertComputed'.split(' ');
+
 /**
  * Resets the runtime checks before user code handles one input. `budget` is the number of loop iterations, calls and
  * modifications that it may perform.
  */
 export function resetRuntimeChecks(sites: readonly RuntimeCheckSite[], budget: number, logLength = 0): void {
   resetAllocationBudget(logLength);
+  for (const regExp of topLevelRegExps.get(sites) ?? []) Reflect.set(regExp, 'lastIndex', 0);
   runtimeCheckState.sites = sites;
   runtimeCheckState.line = 0;
   runtimeCheckState.depth = 0;
@@ -246,7 +254,7 @@ export const runtimeChecks = {
   },
   /** Charges the result of `new` or of a call to the allocation budget. */
   made(value: unknown): unknown {
-    return chargeAllocationBudget(value) ? value : throwOutOfMemory();
+    return chargeAllocationBudget(value) ? runtimeChecks.created(value) : throwOutOfMemory();
   },
   /** Charges the allocation budget before the items of `value` are copied into an array. */
   copied(value: unknown): unknown {
@@ -271,7 +279,12 @@ export const runtimeChecks = {
   },
   /** Records an object that a function assigns to a local variable during loading, so that it is frozen with the top level. */
   keep(value: unknown): unknown {
-    if (runtimeCheckState.loading) runtimeCheckState.loadTimeObjects.push(value);
+    if (runtimeCheckState.loading) runtimeCheckState.keptWhileLoading.push(value);
+    return value;
+  },
+  /** Records the value of a literal, of `new` or of a built-in during loading, so that it is frozen with the top level. */
+  created(value: unknown): unknown {
+    if (runtimeCheckState.loading) runtimeCheckState.createdWhileLoading.push(value);
     return value;
   },
   /** Throws the diagnostic that the instrumenter prepared for this site. */

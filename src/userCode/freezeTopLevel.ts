@@ -1,0 +1,100 @@
+/**
+ * Freezes what the top level of a user's source has created. All nodes and runs on a thread share those objects, so a change to one
+ * would survive a crash, and a replay of the run would differ.
+ */
+import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
+import type { TopLevelConstants } from './packedValue.ts';
+import { MUTATING_COLLECTION_METHODS, throwDiagnostic, topLevelObjectNames } from './runtimeChecks.ts';
+
+/** The objects that a top level has left behind, by how they were found. */
+export interface TopLevelObjects {
+  /** The declarations and exports. */
+  readonly named: Readonly<Record<string, unknown>>;
+  /** The values of local variables, which a closure may still hold. */
+  readonly kept: readonly unknown[];
+  /** Every literal, and every result of `new` or of a built-in. Most are garbage, but a closure or a WeakMap may hold any of them. */
+  readonly created: readonly unknown[];
+}
+
+/**
+ * Freezes the objects and everything reachable from them. Returns a name for each that a node's state may refer to, and the regular
+ * expressions, whose `lastIndex` has to stay writable.
+ * @throws UserCodeError if a variable holds something that can't be frozen
+ */
+export function freezeTopLevel({ named, kept, created }: TopLevelObjects): { constants: TopLevelConstants; regExps: RegExp[] } {
+  const freezer = new Freezer();
+  const names = new Map<unknown, string>();
+  const values = new Map<string, unknown>();
+  const queue = [...Object.entries(named), ...kept.map((value, at): [string, unknown] => [`#${at}`, value])];
+  for (const [name, value] of queue) {
+    if ((!isObject(value) && typeof value !== 'symbol') || names.has(value)) continue;
+    names.set(value, name);
+    values.set(name, value);
+    if (!isObject(value) || isBuiltIn(value)) continue;
+    if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, null);
+    if (freezer.isIterator(value)) throwDiagnostic({ kind: 'stateOutside', name }, null);
+    for (const [key, item] of freezer.freeze(value, name.startsWith('#') ? '' : name)) queue.push([`${name}.${key}`, item]);
+  }
+  const rest = new Set(created);
+  for (const value of rest) {
+    // An iterator or a typed array is no error here, because a loop at the top level may have used it up.
+    if (!isObject(value) || names.has(value) || isBuiltIn(value) || ArrayBuffer.isView(value) || freezer.isIterator(value)) continue;
+    for (const [, item] of freezer.freeze(value, '')) if (isObject(item)) rest.add(item);
+  }
+  return { constants: { names, values }, regExps: freezer.regExps };
+}
+
+class Freezer {
+  readonly regExps: RegExp[] = [];
+  /** The prototype of a generator function, or of a subclass of Set, looks like an instance but holds nothing. */
+  readonly #prototypes = new Set<unknown>();
+
+  isIterator(value: object): boolean {
+    return !this.#prototypes.has(value) && Symbol.iterator in value && 'next' in value;
+  }
+
+  /** Freezes one object, and returns what it holds, each with its key. `name` is for error messages. */
+  freeze(value: object, name: string): [key: string | number, item: unknown][] {
+    topLevelObjectNames.set(value, name);
+    if (typeof value === 'function') this.#prototypes.add(value.prototype);
+    const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]): [string, unknown] => [key, field.value]);
+    if (this.#prototypes.has(value)) {
+      Object.freeze(value);
+      return fields;
+    }
+    if (value instanceof RegExp) {
+      this.regExps.push(Object.seal(value));
+      return [];
+    }
+    if (value instanceof Map || value instanceof Set || value instanceof WeakMap || value instanceof WeakSet) refuseChangesTo(value);
+    Object.freeze(value);
+    const held: unknown[] = value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
+    return [...held.entries(), ...fields];
+  }
+}
+
+const refuseChange = Object.freeze(function (this: object): never {
+  return throwDiagnostic({ kind: 'stateOutside', name: topLevelObjectNames.get(this) || null });
+});
+Object.freeze(refuseChange.prototype);
+
+/**
+ * Hides a collection's mutating methods, since freezing doesn't protect its contents. The instrumenter checks only plain calls such as
+ * `seen.add(x)`, and not `seen?.add(x)` or `list.forEach(seen.add, seen)`.
+ */
+function refuseChangesTo(collection: object): void {
+  for (const method of MUTATING_COLLECTION_METHODS)
+    if (method in collection) Reflect.defineProperty(collection, method, { value: refuseChange });
+}
+
+const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
+
+/**
+ * Returns whether `value` belongs to JavaScript itself. User code can alias one, as in `const { max } = Math`, and loading must
+ * not freeze it.
+ */
+function isBuiltIn(value: object): boolean {
+  const maker: unknown = typeof value === 'function' ? value : Object.getOwnPropertyDescriptor(value, 'constructor')?.value;
+  if (isFrozenBuiltIn(value)) return true;
+  return value === Reflect || (typeof maker === 'function' && /\[native code\]\s*\}\s*$/.test(Function.prototype.toString.call(maker)));
+}
