@@ -16,7 +16,7 @@ type LoadDiagnostic =
   | { readonly kind: 'imports' }
   | {
       readonly kind: 'unsupported';
-      readonly what: 'privateField' | 'namespace' | 'parameterProperty' | 'typedArray' | 'collectionSubclass' | 'stateGetter';
+      readonly what: 'privateField' | 'namespace' | 'parameterProperty' | 'typedArray' | 'iterator' | 'collectionSubclass' | 'stateGetter';
     }
   /** `name` is the asynchronous feature used, such as async, await or Promise. */
   | { readonly kind: 'async'; readonly name: string }

@@ -1,8 +1,9 @@
 /** Tests that user code can't keep state in what its top level created, which all nodes and runs on a thread share. */
 import { expect, it } from 'vitest';
-import { editReferenceRaft, UserCodeRun } from './code.testkit.ts';
+import { editReferenceRaft, findLineContaining, UserCodeRun } from './code.testkit.ts';
 import { loadUserSource, type UserFunction } from './loadCode.ts';
 import { callUserCode, resetRuntimeChecks, UserCodeError } from './runtimeChecks.ts';
+import { checkUserCode } from './userCodeProgram.ts';
 
 /** Loads `top`, and runs `body` for three inputs. Returns the results, or the diagnostic that stopped it. */
 function runThrice(top: string, body: string): unknown {
@@ -79,4 +80,56 @@ it('gives the same events twice for a Raft that counts its timeouts in a top-lev
   const [first, second] = [1, 2].map(() => new UserCodeRun(text).wait().events);
   expect(second).toEqual(first);
   expect(first?.find(({ slip }) => slip !== undefined)?.slip).toMatchObject({ kind: 'stateOutside', name: 'timeouts' });
+});
+
+it.each<[name: string, top: string, body: string, result: unknown]>([
+  [
+    'a method that a constructor binds',
+    'class Voter { constructor() { this.n = 1; this.ask = this.ask.bind(this); } ask() { return this.n; } }',
+    'return [0].map(new Voter().ask)[0]',
+    1,
+  ],
+  [
+    'a method that is replaced by name',
+    'class Voter { ask() {} }',
+    'const voter = new Voter(); for (const name of ["ask"]) voter[name] = 2; return voter.ask',
+    2,
+  ],
+  [
+    'a default on a prototype',
+    'function Counter() {} Counter.prototype.n = 0;',
+    'const counter = new Counter(); counter.n += 1; return counter.n',
+    1,
+  ],
+])('lets a new instance override %s', (_, top, body, result) => {
+  expect(runThrice(top, body)).toEqual([result, result, result]);
+});
+
+it.each(['Voter.prototype.ask = 1', 'Object.assign(Voter.prototype, { ask: 1 })', 'Object.assign(shared, { ask: 1 })'])(
+  'refuses %s',
+  (body) => {
+    expect(runThrice('class Voter { ask() {} }; const shared = new Voter();', body)).toMatchObject({ kind: 'stateOutside', line: 3 });
+  },
+);
+
+it.each([
+  ['const lists = new Map([["a", []]]);', 'lists.get("a").push(1)', 'lists.get("a")'],
+  ['const rows = [{ seen: [] }];', 'rows[0].seen.push(1)', 'rows[0].seen'],
+  ['const cache = { seen: [] };', 'const { seen } = cache; seen.push(1)', 'cache.seen'],
+  ['const { next } = new (class { n = 0; next = () => this.n++; })();', 'next()', null],
+])('names what is changed in %s as the source does', (top, body, name) => {
+  expect(runThrice(top, body)).toMatchObject({ kind: 'stateOutside', name });
+});
+
+it.each([
+  ['iterator', 'function* count() { yield 1; }\nconst ids = count(); /*!*/'],
+  ['iterator', 'const next = (() => {\n  const ids = [1].values(); /*!*/\n  return () => ids.next();\n})();'],
+  ['iterator', 'const volatileState = {\n  ids: [1].values(), /*!*/\n};'],
+  ['typedArray', '\nconst tables = { crc: new Uint32Array(4) }; /*!*/'],
+])('doesn’t load a top-level %s, and names its line: %j', (what, text) => {
+  expect(checkUserCode(text).slips).toEqual([{ kind: 'unsupported', what, line: findLineContaining(text) }]);
+});
+
+it('provides Iterator', () => {
+  expect(runThrice('', 'return Iterator.from([1, 2]).drop(1).toArray()[0]')).toEqual([2, 2, 2]);
 });

@@ -2,7 +2,7 @@
  * Freezes what the top level of a user's source has created. All nodes and runs on a thread share those objects, so a change to one
  * would survive a crash, and a replay of the run would differ.
  */
-import { isFrozenBuiltIn } from './frozenBuiltIns.ts';
+import { allowOverride, isFrozenBuiltIn } from './frozenBuiltIns.ts';
 import type { TopLevelConstants } from './packedValue.ts';
 import { MUTATING_COLLECTION_METHODS, throwDiagnostic, topLevelObjectNames } from './runtimeChecks.ts';
 
@@ -10,30 +10,47 @@ import { MUTATING_COLLECTION_METHODS, throwDiagnostic, topLevelObjectNames } fro
 export interface TopLevelObjects {
   /** The declarations and exports. */
   readonly named: Readonly<Record<string, unknown>>;
+  /** The line of each of those names, and of each declared field of the state. */
+  readonly lines: ReadonlyMap<string, number>;
   /** The values of local variables, which a closure may still hold. */
-  readonly kept: readonly unknown[];
+  readonly kept: readonly Omit<FoundValue, 'name'>[];
   /** Every literal, and every result of `new` or of a built-in. Most are garbage, but a closure or a WeakMap may hold any of them. */
   readonly created: readonly unknown[];
 }
+
+/** A value, the path that leads to it from the top level, and the line on which that path starts. */
+interface FoundValue {
+  readonly value: unknown;
+  readonly name: string;
+  readonly line: number | null;
+}
+
+/** Matches a path through a local variable or a numbered item, which wouldn't tell the user what is meant. */
+const NOT_SOURCE_TEXT = /^#|\.\d/;
 
 /**
  * Freezes the objects and everything reachable from them. Returns a name for each that a node's state may refer to, and the regular
  * expressions, whose `lastIndex` has to stay writable.
  * @throws UserCodeError if a variable holds something that can't be frozen
  */
-export function freezeTopLevel({ named, kept, created }: TopLevelObjects): { constants: TopLevelConstants; regExps: RegExp[] } {
+export function freezeTopLevel({ named, lines, kept, created }: TopLevelObjects): { constants: TopLevelConstants; regExps: RegExp[] } {
   const freezer = new Freezer();
   const names = new Map<unknown, string>();
   const values = new Map<string, unknown>();
-  const queue = [...Object.entries(named), ...kept.map((value, at): [string, unknown] => [`#${at}`, value])];
-  for (const [name, value] of queue) {
+  const queue: FoundValue[] = [
+    ...Object.entries(named).map(([name, value]) => ({ value, name, line: lines.get(name) ?? null })),
+    ...kept.map(({ value, line }, at) => ({ value, name: `#${at}`, line })),
+  ];
+  for (const { value, name, line } of queue) {
     if ((!isObject(value) && typeof value !== 'symbol') || names.has(value)) continue;
     names.set(value, name);
     values.set(name, value);
     if (!isObject(value) || isBuiltIn(value)) continue;
-    if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, null);
-    if (freezer.isIterator(value)) throwDiagnostic({ kind: 'stateOutside', name }, null);
-    for (const [key, item] of freezer.freeze(value, name.startsWith('#') ? '' : name)) queue.push([`${name}.${key}`, item]);
+    if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, line);
+    if (freezer.isIterator(value)) throwDiagnostic({ kind: 'unsupported', what: 'iterator' }, line);
+    const declaresFields = name === 'persistentState' || name === 'volatileState';
+    for (const [key, item] of freezer.freeze(value, NOT_SOURCE_TEXT.test(name) ? '' : name))
+      queue.push({ value: item, name: `${name}.${key}`, line: (declaresFields ? lines.get(String(key)) : undefined) ?? line });
   }
   const rest = new Set(created);
   for (const value of rest) {
@@ -59,6 +76,8 @@ class Freezer {
     if (typeof value === 'function') this.#prototypes.add(value.prototype);
     const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]): [string, unknown] => [key, field.value]);
     if (this.#prototypes.has(value)) {
+      // An instance may assign to an inherited name, as in `this.ask = this.ask.bind(this)`.
+      for (const [key] of fields) if (key !== 'constructor') allowOverride(value, key);
       Object.freeze(value);
       return fields;
     }

@@ -33,7 +33,7 @@ function iteratorsOfEachKind(): unknown[] {
  * this, `object.name = …` throws if `object` inherits a frozen `name`, which would break every error class that sets its name.
  * Returns the property's value, which the caller must freeze too.
  */
-function allowOverride(prototype: object, key: PropertyKey): unknown {
+export function allowOverride(prototype: object, key: PropertyKey): unknown {
   const { value, writable, configurable } = Object.getOwnPropertyDescriptor(prototype, key) as Omit<PropertyDescriptor, 'value'> & {
     value?: unknown;
   };

@@ -7,6 +7,7 @@
 import type { Program } from '@babel/types';
 import { memoizeByText } from '../base/memoizeByText.ts';
 import type { Diagnostic } from '../trace/userCodeReport.ts';
+import { findDeclarationLines } from './declarationLines.ts';
 import { freezeTopLevel } from './freezeTopLevel.ts';
 import {
   resetRuntimeChecks,
@@ -109,9 +110,10 @@ function runTopLevel(run: TopLevel, tree: Program, instrumenter: SourceInstrumen
   runtimeCheckState.loading = true;
   try {
     const named = callUserCode(load);
-    // Listing a collection's items may run the user's own iterator.
     const { keptWhileLoading, createdWhileLoading: created } = runtimeCheckState;
-    const { constants, regExps } = callUserCode(() => freezeTopLevel({ named, kept: [module, ...keptWhileLoading], created }));
+    const kept = [{ value: module, line: null }, ...keptWhileLoading];
+    // Listing a collection's items may run the user's own iterator.
+    const { constants, regExps } = callUserCode(() => freezeTopLevel({ named, lines: findDeclarationLines(tree), kept, created }));
     if (regExps.length > 0) topLevelRegExps.set(sites, regExps);
     return { tree, topLevel: named, sites, diagnostics, constants };
   } finally {

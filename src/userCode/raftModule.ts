@@ -1,11 +1,10 @@
 /** Validates loaded user code as a Raft implementation, and extracts its handlers and its initial state. */
-import type { Program } from '@babel/types';
 import { findClosestSpelling } from '../base/spelling.ts';
 import type { SerializedUserCodeValue } from '../raft/state.ts';
 import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { NotSerializableError, packUserValue, type TopLevelConstants } from './packedValue.ts';
-import { stripParensAndCasts, childSyntaxNodesOf, syntaxNodeStartLine, identifierNameOf } from './scopes.ts';
+import { findDeclarationLines } from './declarationLines.ts';
 import { NODE_HANDLER_DOCS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
 import { type UnvalidatedUserObject, type UserFunction, type LoadedUserCode, memoizeBySource, loadUserSourceCached } from './loadCode.ts';
 
@@ -124,22 +123,6 @@ function isCollectionWithOwnMethods(value: object): boolean {
   return [Array, Set, Map].some((base) => prototype instanceof base) && Reflect.ownKeys(prototype).some((key) => key !== 'constructor');
 }
 
-/** Returns the line of each top-level function and variable, and of each field of `persistentState` and `volatileState`. */
-export function findDeclarationLines(tree: Program): Map<string, number> {
-  const lines = new Map<string, number>();
-  for (const statement of tree.body) {
-    const declaration = 'declaration' in statement ? (statement.declaration ?? statement) : statement;
-    if (declaration.type === 'FunctionDeclaration' && declaration.id) lines.set(declaration.id.name, syntaxNodeStartLine(declaration));
-    if (declaration.type !== 'VariableDeclaration') continue;
-    for (const { id, init } of declaration.declarations) {
-      lines.set(identifierNameOf(id), syntaxNodeStartLine(id));
-      if (!init || !/^(persistent|volatile)State$/.test(identifierNameOf(id))) continue;
-      for (const field of childSyntaxNodesOf(stripParensAndCasts(init)))
-        if (field.type === 'ObjectProperty') lines.set(identifierNameOf(field.key), syntaxNodeStartLine(field));
-    }
-  }
-  return lines;
-}
 /**
  * Loads a source as a complete Raft implementation, or returns the cached result.
  * @throws UserCodeError

@@ -62,7 +62,7 @@ export const runtimeCheckState = {
   loading: false,
   sites: [] as readonly RuntimeCheckSite[],
   /** The values of functions' variables while the top level was running, and all that it created. freezeTopLevel.ts freezes both. */
-  keptWhileLoading: [] as unknown[],
+  keptWhileLoading: [] as { value: unknown; line: number }[],
   createdWhileLoading: [] as unknown[],
   /** The first error that a check threw. It is reported even if user code catches it. */
   firstError: null as UserCodeError | null,
@@ -125,7 +125,7 @@ function toUserCodeError(error: unknown): UserCodeError {
   const early = error instanceof ReferenceError ? /['`](\w+)'.* before initialization/.exec(says) : null;
   if (early !== null) return new UserCodeError({ kind: 'tooEarly', name: early[1] ?? '', line });
   if (/call stack|too much recursion/i.test(says)) return new UserCodeError({ kind: 'endlessRecursion', name: null, line });
-  if (error instanceof TypeError && /read.?only|not extensible|non-configurable|unable to delete/i.test(says)) {
+  if (error instanceof TypeError && /read.?only|not extensible|(non-|un)configurable|redefine|unable to delete/i.test(says)) {
     return new UserCodeError({ kind: 'stateOutside', name: null, line });
   }
   return new UserCodeError({ kind: 'threw', says: truncateText(says.replace(/\$\$\w+(\([^)]*\))?/g, '…'), 200), line });
@@ -175,7 +175,9 @@ function checkMutable(value: unknown, site: RuntimeCheckSite): void {
   if (isFrozenBuiltIn(value as object)) throwDiagnostic({ kind: 'changesBuiltIn', name: site.text }, site.line);
   const name = topLevelObjectNames.get(value as object);
   throwDiagnostic(
-    name === undefined ? { kind: 'changedEntry', text: site.text } : { kind: 'stateOutside', name: name || site.text },
+    name === undefined
+      ? { kind: 'changedEntry', text: site.text }
+      : { kind: 'stateOutside', name: name || (site.text === 'this' ? null : site.text) },
     site.line,
   );
 }
@@ -279,7 +281,7 @@ export const runtimeChecks = {
   },
   /** Records an object that a function assigns to a local variable during loading, so that it is frozen with the top level. */
   keep(value: unknown): unknown {
-    if (runtimeCheckState.loading) runtimeCheckState.keptWhileLoading.push(value);
+    if (runtimeCheckState.loading) runtimeCheckState.keptWhileLoading.push({ value, line: runtimeCheckState.line });
     return value;
   },
   /** Records the value of a literal, of `new` or of a built-in during loading, so that it is frozen with the top level. */

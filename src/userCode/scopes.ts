@@ -106,7 +106,7 @@ export function hoistVarDeclarations(scope: LexicalScope, node: Node, depth: num
  * and `console`.
  */
 export const ALLOWED_GLOBALS: readonly string[] =
-  `undefined NaN Infinity Object Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol
+  `undefined NaN Infinity Object Array Map Set WeakMap WeakSet Number String Boolean BigInt Symbol Iterator
   RegExp Error TypeError RangeError SyntaxError Reflect Math JSON console parseInt parseFloat isNaN isFinite structuredClone arguments
   encodeURIComponent decodeURIComponent Int32Array Uint32Array Uint8Array Float64Array module exports`.split(/\s+/);
 

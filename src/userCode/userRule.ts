@@ -7,7 +7,7 @@ import type { ExpectedValueKind } from '../trace/userCodeReport.ts';
 import { resetRuntimeChecks, runtimeCheckState, callUserCode, UserCodeError } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { LOOP_AND_CALL_BUDGET, type UserFunction, type LoadedUserCode } from './loadCode.ts';
-import { findDeclarationLines } from './raftModule.ts';
+import { findDeclarationLines } from './declarationLines.ts';
 import { isRecord, isWholeNumber } from '../base/typeGuards.ts';
 import { NO_TOP_LEVEL_CONSTANTS, packUserValue, unpackUserValue } from './packedValue.ts';
 

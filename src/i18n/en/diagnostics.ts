@@ -58,6 +58,8 @@ const unsupported = {
   parameterProperty: 'Types are only taken out here, so this parameter won’t become a field. Assign the field in the constructor.',
   stateGetter: 'This getter is read only once, when the state is copied, so its value never changes. Use a function that takes the node.',
   typedArray: 'A typed array, such as a Uint32Array, can’t be created at the top level. Use a plain array, or create it in a handler.',
+  iterator:
+    'An iterator or a running generator can’t be kept at the top level or in the state. Keep a list, or a counter in volatileState.',
   collectionSubclass: 'A subclass of Array, Set or Map would lose its methods when the state is copied. Use a plain one, and functions.',
 };
 
@@ -113,7 +115,7 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
   stateOutside: ({ name }) =>
     `${name ?? 'What this line changes'} is outside the node, so all nodes would share it and no crash would clear it. Make it a field of volatileState.`,
   changedEntry: ({ text }) =>
-    `This line changes ${text}, but an entry never changes once it’s in a log or a message. Put a new entry in its place.`,
+    `This line changes ${text}, which is frozen. Put a changed copy in its place. Entries are frozen once they’re in a log or a message.`,
   notData: ({ path }) => `${path} can’t be copied or saved. Use numbers, texts, lists, objects, sets and maps.`,
   badField: ({ field, value, wanted: kind }) =>
     `node.${field} is ${value}, and has to be ${wanted[kind]}.${value === '-1' ? ' Entries count from 1 as in the paper, and 0 means none.' : ''}`,
