@@ -1,5 +1,5 @@
 /** Tests that user code can't keep state in what its top level created, which all nodes and runs on a thread share. */
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { editReferenceRaft, findLineContaining, UserCodeRun } from './code.testkit.ts';
 import { loadUserSource, type UserFunction } from './loadCode.ts';
 import { callUserCode, resetRuntimeChecks, UserCodeError } from './runtimeChecks.ts';
@@ -44,6 +44,7 @@ it.each([
     `const put = (() => { const { all } = JSON.parse('{"all":[]}'); return () => all.push(1); })();`,
     'put()',
   ],
+  ['an item of a parsed list', `const put = (([box]) => () => (box.n = 1))(JSON.parse('[{}]'));`, 'put()'],
   ['a block’s variable', 'let put; { const all = []; put = () => all.push(1); }', 'put()'],
   ['a field with a symbol as its key', 'const key = Symbol(); const box = { [key]: { n: 0 } };', 'box[key].n += 1'],
   ['an inherited field', 'const box = Object.create({ all: [] });', 'box.all.push(1)'],
@@ -59,6 +60,7 @@ it.each<[name: string, top: string, body: string, result: unknown]>([
     'return [word.test("a"), word.test("a"), word.test("a")].join()',
     'true,false,true',
   ],
+  ['a search that only a closure holds', 'let has; { const word = /a/g; has = () => word.test("a"); }', 'return has()', true],
   ['a replacement', 'const word = /a/g;', 'return "aba".replace(word, "c")', 'cbc'],
   ['reading a collection', 'const sizes = new Map([[1, 2]]);', 'return sizes?.get(1) + Object.keys(sizes).length', 2],
   ['changing a copy', 'const ids = new Set([1]);', 'return new Set(ids).add(2).size + structuredClone(ids).add(2).size', 4],
@@ -132,4 +134,12 @@ it.each([
 
 it('provides Iterator', () => {
   expect(runThrice('', 'return Iterator.from([1, 2]).drop(1).toArray()[0]')).toEqual([2, 2, 2]);
+});
+
+it('freezes a long temporary list without a descriptor for each item, which would take fifty times its memory', () => {
+  const describe = vi.spyOn(Object, 'getOwnPropertyDescriptors');
+  onTestFinished(() => describe.mockRestore());
+  loadUserSource('const { length } = new Array(5000).fill(1);');
+  expect(describe).toHaveBeenCalled();
+  expect(describe.mock.calls.filter(([value]) => Array.isArray(value) && value.length === 5000)).toHaveLength(0);
 });

@@ -49,18 +49,23 @@ export function freezeTopLevel({ named, lines, kept, created }: TopLevelObjects)
     if (ArrayBuffer.isView(value)) throwDiagnostic({ kind: 'unsupported', what: 'typedArray' }, line);
     if (freezer.isIterator(value)) throwDiagnostic({ kind: 'unsupported', what: 'iterator' }, line);
     const declaresFields = name === 'persistentState' || name === 'volatileState';
-    for (const [key, item] of freezer.freeze(value, NOT_SOURCE_TEXT.test(name) ? '' : name))
+    for (const [key, item] of freezer.contentsOf(value))
       queue.push({ value: item, name: `${name}.${key}`, line: (declaresFields ? lines.get(String(key)) : undefined) ?? line });
+    freezer.freeze(value, NOT_SOURCE_TEXT.test(name) ? '' : name);
   }
   const rest = new Set(created);
   for (const value of rest) {
     // An iterator or a typed array is no error here, because a loop at the top level may have used it up.
     if (!isObject(value) || names.has(value) || isBuiltIn(value) || ArrayBuffer.isView(value) || freezer.isIterator(value)) continue;
-    for (const [, item] of freezer.freeze(value, '')) if (isObject(item)) rest.add(item);
+    // A temporary list can be very long, and its keys aren't needed.
+    const items: unknown[] = Array.isArray(value) ? Object.values(value) : freezer.contentsOf(value).map(([, item]) => item);
+    for (const item of items) if (isObject(item)) rest.add(item);
+    freezer.freeze(value, '');
   }
   return { constants: { names, values }, regExps: freezer.regExps };
 }
 
+/** Freezes single objects, and remembers the prototypes and regular expressions among them. */
 class Freezer {
   readonly regExps: RegExp[] = [];
   /** The prototype of a generator function, or of a subclass of Set, looks like an instance but holds nothing. */
@@ -70,28 +75,30 @@ class Freezer {
     return !this.#prototypes.has(value) && Symbol.iterator in value && 'next' in value;
   }
 
-  /** Freezes one object, and returns what it holds, each with its key. `name` is for error messages. */
-  freeze(value: object, name: string): [key: string | number, item: unknown][] {
+  /** Returns the items of a collection by position, and an object's fields by key. Call it before `freeze`, which changes the fields. */
+  contentsOf(value: object): [key: string | number, item: unknown][] {
+    const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]): [string, unknown] => [key, field.value]);
+    if (this.#prototypes.has(value)) return fields;
+    const items: unknown[] = value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
+    return [...items.entries(), ...fields];
+  }
+
+  /** @param name how error messages refer to the object, or '' to quote the source instead */
+  freeze(value: object, name: string): void {
     topLevelObjectNames.set(value, name);
     if (typeof value === 'function') this.#prototypes.add(value.prototype);
-    const fields = Object.entries(Object.getOwnPropertyDescriptors(value)).map(([key, field]): [string, unknown] => [key, field.value]);
     if (this.#prototypes.has(value)) {
       // An instance may assign to an inherited name, as in `this.ask = this.ask.bind(this)`.
-      for (const [key] of fields) if (key !== 'constructor') allowOverride(value, key);
-      Object.freeze(value);
-      return fields;
-    }
-    if (value instanceof RegExp) {
+      for (const key of Object.getOwnPropertyNames(value)) if (key !== 'constructor') allowOverride(value, key);
+    } else if (value instanceof RegExp) {
       this.regExps.push(Object.seal(value));
-      return [];
-    }
-    if (value instanceof Map || value instanceof Set || value instanceof WeakMap || value instanceof WeakSet) refuseChangesTo(value);
+      return;
+    } else if ([Map, Set, WeakMap, WeakSet].some((kind) => value instanceof kind)) refuseChangesTo(value);
     Object.freeze(value);
-    const held: unknown[] = value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : [];
-    return [...held.entries(), ...fields];
   }
 }
 
+/** Replaces each mutating method of a shared collection. It is frozen, because user code can reach it. */
 const refuseChange = Object.freeze(function (this: object): never {
   return throwDiagnostic({ kind: 'stateOutside', name: topLevelObjectNames.get(this) || null });
 });
