@@ -2,7 +2,7 @@
  * Freezes what the top level of a user's source has created. All nodes and runs on a thread share those objects, so a change to one
  * would survive a crash, and a replay of the run would differ.
  */
-import { allowOverride, isFrozenBuiltIn } from './frozenBuiltIns.ts';
+import { allowOverride, isFrozenBuiltIn, isObject } from './frozenBuiltIns.ts';
 import type { TopLevelConstants } from './packedValue.ts';
 import { MUTATING_COLLECTION_METHODS, throwDiagnostic, topLevelObjectNames } from './runtimeChecks.ts';
 
@@ -112,8 +112,6 @@ function refuseChangesTo(collection: object): void {
   for (const method of MUTATING_COLLECTION_METHODS)
     if (method in collection) Reflect.defineProperty(collection, method, { value: refuseChange });
 }
-
-const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
 
 /**
  * Returns whether `value` belongs to JavaScript itself. User code can alias one, as in `const { max } = Math`, and loading must

@@ -15,7 +15,8 @@ const frozenBuiltIns = new WeakSet<object>();
 /** Returns whether `value` was frozen by `freezeDeeply`, as the built-ins are. */
 export const isFrozenBuiltIn = (value: object): boolean => frozenBuiltIns.has(value);
 
-const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
+/** Returns whether `value` can have properties of its own, as an object or a function can. */
+export const isObject = (value: unknown): value is object => (typeof value === 'object' && value !== null) || typeof value === 'function';
 
 /** Returns a sample of each kind of function. Their prototypes have no global name, so they can only be reached through a sample. */
 const functionsOfEachKind = (): unknown[] => [() => undefined, function* () {}, async () => {}, async function* () {}];
