@@ -132,6 +132,10 @@ it.each([
   expect(checkUserCode(text).slips).toEqual([{ kind: 'unsupported', what, line: findLineContaining(text) }]);
 });
 
+it.each(['seen.add', 'seen.add.prototype'])('freezes %s of a top-level set', (text) => {
+  expect(runThrice('const seen = new Set();', `${text}.n = 1`)).toEqual({ kind: 'changedEntry', text, line: 3 });
+});
+
 it('provides Iterator', () => {
   expect(runThrice('', 'return Iterator.from([1, 2]).drop(1).toArray()[0]')).toEqual([2, 2, 2]);
 });

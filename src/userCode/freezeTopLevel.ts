@@ -89,7 +89,7 @@ class Freezer {
     if (typeof value === 'function') this.#prototypes.add(value.prototype);
     if (this.#prototypes.has(value)) {
       // An instance may assign to an inherited name, as in `this.ask = this.ask.bind(this)`.
-      for (const key of Object.getOwnPropertyNames(value)) if (key !== 'constructor') allowOverride(value, key);
+      for (const key of Object.getOwnPropertyNames(value)) allowOverride(value, key);
     } else if (value instanceof RegExp) {
       this.regExps.push(Object.seal(value));
       return;
