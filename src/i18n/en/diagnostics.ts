@@ -112,8 +112,12 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
     `A node can’t read a clock, so it can’t use ${name}. Time reaches it through onElectionTimeout and onHeartbeatTimeout.`,
   timer: ({ name }) => `Time is simulated here, so ${name} can’t work. Use node.resetElectionTimer() and onHeartbeatTimeout.`,
   outside: ({ name }) => `A node can’t use ${name}. It keeps its state in node, and talks to its peers with node.send().`,
-  stateOutside: ({ name }) =>
-    `${name ?? 'What this line changes'} is outside the node, so all nodes would share it and no crash would clear it. Make it a field of volatileState.`,
+  stateOutside: ({ name }) => {
+    const [, declaration, field] = /^(volatileState|persistentState)(\..+)?$/.exec(name ?? '') ?? [];
+    return declaration === undefined
+      ? `${name ?? 'What this line changes'} is outside the node, so all nodes would share it and no crash would clear it. Make it a field of volatileState.`
+      : `${declaration} only declares the values that every node starts with. Change ${field === undefined ? 'the field of node' : `node${field}`} instead.`;
+  },
   changedEntry: ({ text }) =>
     `This line changes ${text}, which is frozen. Put a changed copy in its place. Entries are frozen once they’re in a log or a message.`,
   notData: ({ path }) => `${path} can’t be copied or saved. Use numbers, texts, lists, objects, sets and maps.`,
