@@ -93,9 +93,14 @@ test('every node runs in a worker of its own; a crash ends it, a restart starts 
   await expectWorkers(page, 4);
   await playground.restart(leader);
   await expectWorkers(page, 5);
+  const earlier = page.workers();
   await playground.newRun({ size: 7 });
   await playground.elect();
   await expectWorkers(page, 7);
+  expect(
+    page.workers().filter((worker) => earlier.includes(worker)),
+    'a new run reuses the workers',
+  ).toHaveLength(earlier.length);
   // A worker's error is detected even while playback is paused and the worker is idle.
   does(await workerOf(page, 'node S7'), waysToDie.throws);
   await expect(playground.messages).toContainText(`S7 stopped: ${reasons.throws}`);
@@ -111,28 +116,33 @@ test(
     test.setTimeout(180_000);
     // Nine nodes tolerate four failures, one for each way to die.
     const playground = await Playground.open(page);
-    const clock = await WatchdogClock.ofEngine(await workerOf(page, 'network'));
+    const clock = await WatchdogClock.ofEngine(await workerOf(page, 'network'), playground.cluster);
     await playground.cluster.open({ nodes: 9 });
     const leader = await playground.elect();
     const nodes = await playground.nodes();
     const victims = [leader, ...(await playground.others(leader))].slice(0, ways.length);
     const doomed = new Set<Worker>();
-    // Let every healthy worker respond between two watchdog ticks.
-    const beat = async (): Promise<void> => {
-      await Promise.allSettled(page.workers().flatMap((worker) => (doomed.has(worker) ? [] : [worker.evaluate(() => null)])));
+    // Every healthy worker responds between two watchdog ticks. The victim is looked for each time, because the engine replaces
+    // busy workers when it recovers from a crash.
+    const killAndBeat = async (victim: string, way: keyof typeof waysToDie): Promise<void> => {
+      const healthy = page.workers().filter((worker) => !doomed.has(worker));
+      await Promise.allSettled(
+        healthy.map(async (worker) => {
+          if ((await worker.evaluate(() => self.name)) !== `node ${victim}`) return;
+          doomed.add(worker);
+          does(worker, waysToDie[way]);
+        }),
+      );
       await clock.beat();
     };
     await playground.play();
     for (const [i, way] of ways.entries()) {
-      // Retry, because the node's worker may have just been replaced, and killing the old one has no effect.
-      await expect(async () => {
-        if (!(await playground.messages.innerText()).includes(`${victims[i]} stopped`)) {
-          const worker = await workerOf(page, `node ${victims[i]}`);
-          doomed.add(worker);
-          does(worker, waysToDie[way]);
-        }
-        await beatUntil(beat, playground.messages, `${victims[i]} stopped: ${reasons[way]}. The run goes on without it.`);
-      }).toPass({ timeout: 120_000 });
+      const victim = victims[i] ?? '';
+      await beatUntil(
+        () => killAndBeat(victim, way),
+        playground.messages,
+        `${victim} stopped: ${reasons[way]}. The run goes on without it.`,
+      );
     }
     await expect(card(page)).toBeHidden();
     await expect(playground.playButton('Pause')).toBeVisible();
@@ -244,7 +254,7 @@ test(
     const pageClock = await WatchdogClock.ofPage(page);
     const playground = await Playground.open(page);
     const engine = await workerOf(page, 'network');
-    const engineClock = await WatchdogClock.ofEngine(engine);
+    const engineClock = await WatchdogClock.ofEngine(engine, playground.cluster);
     await playground.cluster.open({ nodes: 5 });
     const leader = await playground.elect();
     await playground.play();

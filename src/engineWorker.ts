@@ -15,11 +15,9 @@ import { createEngineRequestHandler, prefetchLazyModules } from './session/engin
 const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);
 };
+const host = new WorkerHost([], () => postToPage({ lost: true }));
 const engine = new Engine(
-  (bugs) =>
-    new WorkerHost(bugs, () => {
-      postToPage({ lost: true });
-    }),
+  (cluster) => host.reuseForRun(cluster),
   () => performance.now(),
   () => new Promise((resolve) => setTimeout(resolve)),
 );

@@ -93,13 +93,12 @@ function serveAsEngine(port: MessagePort, services: Services): void {
   const signalAlive = enableUserCode(port);
   const postToPage = (answer: EngineReply): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
-  // Reuse one host for all runs, so that the node workers are already running when the code changes.
   const host = new WorkerHost([], () => postToPage({ lost: true }), {
     start,
     stepTimeoutBeats: STEP_TIMEOUT_BEATS,
     mayBeSlow: createSlowWorkerCheck(start),
   });
-  const engine = new Engine((bugs) => host.reuseForRun(bugs), now, yieldToEventLoop);
+  const engine = new Engine((cluster) => host.reuseForRun(cluster), now, yieldToEventLoop);
   const answer = createEngineRequestHandler(
     engine,
     postToPage,

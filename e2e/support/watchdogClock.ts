@@ -1,4 +1,5 @@
 /** Lets a test drive the watchdog timers with which the page and the engine measure how long a worker has been silent. */
+import type { RaftCluster } from '../../src/cli/playwright/raftCluster.ts';
 import { WATCHDOG_TICK_INTERVAL_MS } from '../../src/hosts/worker/watchdogTimer.ts';
 import type { Page, Worker } from './test.ts';
 
@@ -45,9 +46,11 @@ export class WatchdogClock {
     return new WatchdogClock(page);
   }
 
-  /** Takes control of the engine's watchdog, which monitors the nodes. It takes effect with the next run. */
-  static async ofEngine(engine: Worker): Promise<WatchdogClock> {
+  /** Takes control of the engine's watchdog, which monitors the nodes. This replaces the open run. */
+  static async ofEngine(engine: Worker, cluster: RaftCluster): Promise<WatchdogClock> {
     await engine.evaluate(holdBeats, WATCHDOG_TICK_INTERVAL_MS);
+    // The watchdog's real timer runs for as long as any node has a worker. A run with another node name terminates them all.
+    await cluster.open({ nodes: ['other'] });
     return new WatchdogClock(engine);
   }
 

@@ -1,11 +1,13 @@
-/** Tests how `WorkerHost` handles workers that die or stop answering, using fake workers. e2e/workers.spec.ts covers real threads. */
+/** Tests how `WorkerHost` reuses workers, and handles those that die or hang. They are fakes; e2e/workers.spec.ts covers real threads. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createPrng } from '../../base/prng.ts';
 import { cloneNode } from '../../raft/clone.ts';
 import type { NodeStartParams } from '../../raft/node.ts';
-import { defaultRaftOptions } from '../../trace/run.ts';
+import { defaultDiskSettings, defaultNetworkSettings, defaultRaftOptions, emptyClusterSetup } from '../../trace/run.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
+import { restoreCheckpointOnHost, runUntilTimeAsync } from '../drive.ts';
 import { ProcessLost } from '../host.ts';
+import { runOneEvent, startSameThreadRun } from '../inline/sameThreadHost.ts';
 import { createNodeWorkerHandler } from './nodeProcess.ts';
 import type { MessagePortHandover, NodeWorkerRequest } from './protocol.ts';
 import { WATCHDOG_TICK_INTERVAL_MS } from './watchdogTimer.ts';
@@ -174,4 +176,32 @@ it('adopt starts a new worker if the current one is dead or busy', async () => {
   expect(await host.adopt(memory)).toEqual(memory);
   expect(host.lostWhileIdle()).toBeNull();
   expect(StandIn.all.map(({ ended }) => ended)).toEqual([true, true, false]);
+});
+
+it('another run keeps the healthy workers of its own nodes, and terminates the others', async () => {
+  for (const id of ['S2', 'S3', 'S4']) await host.start(start(id));
+  const memory = cloneNode(host.memory('S1'));
+  await host.step('S1', beat);
+  worker(1).onerror?.({ message: 'boom', preventDefault: () => undefined });
+  host.reuseForRun(emptyClusterSetup(3));
+  expect(StandIn.all.map(({ ended }) => ended)).toEqual([false, true, false, true]);
+  expect(host.lostWhileIdle()).toBeNull();
+  expect(await host.adopt(memory)).toEqual(memory);
+  expect(host.memory('S1')).toEqual(memory);
+  expect(StandIn.all).toHaveLength(4);
+});
+
+it('reused workers follow the bugs of each run, and keep nothing from the run before', async () => {
+  const endStates = [];
+  for (const bugs of [[], ['half-is-enough'], []]) {
+    const setup = { seed: 3, cluster: { ...emptyClusterSetup(2), bugs }, network: defaultNetworkSettings, disk: defaultDiskSettings };
+    const inline = startSameThreadRun(setup);
+    const simulation = await restoreCheckpointOnHost(inline.simulation.checkpoint(), host.reuseForRun(setup.cluster));
+    await runUntilTimeAsync(simulation, host, 1000, () => false);
+    while (runOneEvent(inline.simulation, inline.host, 1000));
+    expect(simulation.checkpoint()).toEqual(inline.simulation.checkpoint());
+    endStates.push(simulation.checkpoint().slots);
+  }
+  expect(endStates[1], 'the bug changes the run').not.toEqual(endStates[0]);
+  expect(StandIn.all).toHaveLength(2);
 });

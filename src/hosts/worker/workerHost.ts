@@ -11,6 +11,7 @@ import type { RaftNode } from '../../raft/state.ts';
 import type { NodeId } from '../../raft/types.ts';
 import { DeduplicatingEntryCodec } from '../../trace/deduplicatingEntryCodec.ts';
 import { CRASH_REASON_MAX } from '../../trace/inputLimits.ts';
+import type { ClusterSetup } from '../../trace/run.ts';
 import { NodeFailure, ProcessLost, type NodeHost } from '../host.ts';
 import { applyNodeMemoryPatch } from './memoryPatch.ts';
 import {
@@ -78,10 +79,13 @@ export class WorkerHost implements NodeHost {
     this.#onIdleLoss = onIdleLoss;
   }
 
-  /** Prepares this host for another run with the given bugs. Healthy workers are kept, so that they can adopt the nodes of that run. */
-  reuseForRun(bugs: readonly string[]): this {
+  /**
+   * Prepares this host for a run of `cluster`. Starting a thread takes far longer than replacing a node's memory, so a healthy worker
+   * is kept if that cluster has a node of its name. All others are terminated.
+   */
+  reuseForRun({ bugs, nodes }: Pick<ClusterSetup, 'bugs' | 'nodes'>): this {
     this.#bugs = bugs;
-    for (const [id, { lost }] of this.#processes) if (lost !== null) this.stop(id);
+    for (const [id, { lost }] of this.#processes) if (lost !== null || !nodes.some((node) => node.id === id)) this.stop(id);
     return this;
   }
 

@@ -19,7 +19,7 @@ class Desk {
   #now = 0;
   #call = 0;
   readonly engine = new Engine(
-    (bugs) => new MirrorHost({ bugs }),
+    ({ bugs }) => new MirrorHost({ bugs }),
     () => (this.#now += 60),
     () => {
       this.pauses += 1;

@@ -21,7 +21,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import type { RecordedCommand, RunCommand } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
-import type { RunSetup } from '../../trace/run.ts';
+import type { ClusterSetup, RunSetup } from '../../trace/run.ts';
 import type { WorkProgress } from '../../trace/workProgress.ts';
 import type { RunIndependentPosition, RunSimulatedSoFar } from '../contract/comparison.ts';
 import type {
@@ -67,7 +67,7 @@ export class Engine {
    * @param yieldToEventLoop lets the worker receive messages, such as a cancellation
    */
   constructor(
-    makeHost: (bugs: readonly string[]) => NodeHost,
+    makeHost: (cluster: ClusterSetup) => NodeHost,
     clock: () => number,
     yieldToEventLoop: () => Promise<void> = () => Promise.resolve(),
   ) {
@@ -331,7 +331,7 @@ export class Engine {
   }
 
   #beginRun(setup: RunSetup, title: string | null, branches: readonly BranchHistory[], shown: BranchHistory): void {
-    this.#nodes.begin(setup.cluster.bugs);
+    this.#nodes.begin(setup.cluster);
     this.#run.begin(branches, shown);
     this.#setup = setup;
     this.#title = title;

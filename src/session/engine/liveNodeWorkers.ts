@@ -9,6 +9,7 @@ import { catchRunLimit } from '../../simulation/limits.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { VirtualMs } from '../../trace/ids.ts';
+import type { ClusterSetup } from '../../trace/run.ts';
 import type { DeadNodeWorker } from '../contract/engineProtocol.ts';
 import type { EngineRefusalReason } from '../contract/refusalReason.ts';
 import { type CheckpointReplay, monitorSimulation, type MonitoredSimulation } from './replay.ts';
@@ -19,13 +20,13 @@ import type { SeekableRun } from './seekableRun.ts';
  * position. If a node's worker dies, that is recorded in the run as a crash.
  */
 export class LiveNodeWorkers {
-  readonly #makeHost: (bugs: readonly string[]) => NodeHost;
+  readonly #makeHost: (cluster: ClusterSetup) => NodeHost;
   readonly #shown: SeekableRun;
   #host: NodeHost | null = null;
   /** Processes that have died since the last update, to be reported in the next one. */
   lost: DeadNodeWorker[] = [];
 
-  constructor(makeHost: (bugs: readonly string[]) => NodeHost, shown: SeekableRun) {
+  constructor(makeHost: (cluster: ClusterSetup) => NodeHost, shown: SeekableRun) {
     this.#makeHost = makeHost;
     this.#shown = shown;
   }
@@ -34,13 +35,10 @@ export class LiveNodeWorkers {
     return assertDefined(this.#host, 'a host');
   }
 
-  /**
-   * Obtains a host for a new run whose nodes have these bugs. The factory may return the previous host; otherwise the previous
-   * one is disposed of.
-   */
-  begin(bugs: readonly string[]): void {
+  /** Obtains a host for a new run of `cluster`. The factory may return the previous host; otherwise the previous one is disposed of. */
+  begin(cluster: ClusterSetup): void {
     const before = this.#host;
-    this.#host = this.#makeHost(bugs);
+    this.#host = this.#makeHost(cluster);
     if (before !== this.#host) before?.dispose();
     this.lost = [];
   }

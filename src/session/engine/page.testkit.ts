@@ -131,7 +131,7 @@ export class TestPage {
   readonly #pageSide = new EngineUpdateCodec();
   // Each reading of the clock advances it by 1/8 ms, so that time budgets run out deterministically.
   readonly engine = new Engine(
-    (bugs) => (this.host = new MirrorHost({ bugs })),
+    ({ bugs }) => (this.host = new MirrorHost({ bugs })),
     () => (this.#ticks += 0.125),
   );
   state: ClusterState = { ...initialClusterState, setup: threeNodeSetup };

@@ -49,7 +49,7 @@ export class FakeEngineWorker implements EngineChannel {
   /** Simulates a busy worker: only pings are answered. */
   busy = false;
   #engine = new Engine(
-    (bugs) => (this.host = new MirrorHost({ bugs })),
+    ({ bugs }) => (this.host = new MirrorHost({ bugs })),
     () => (this.#ticks += this.tickMs),
   );
   #answer = createEngineRequestHandler(
