@@ -1,9 +1,15 @@
 /** DOM tests of the library: its cards, search and filters, and the runs that are saved in the browser. */
 import { screen, within } from '@testing-library/dom';
+import { createElement } from 'react';
 import { expect, it } from 'vitest';
+import { getAutosaver } from '../../session/page/storage/autosave.ts';
+import type { SavedRunMetadata } from '../../session/page/storage/savedRunRow.ts';
+import { RUN_VERSION } from '../../trace/run.ts';
+import { RecentRuns } from '../../ui/features/library/RecentRuns.tsx';
 import { labelled, textsIn } from './support/queries.ts';
 import { clickIn, user } from './support/input.ts';
 import { openPage } from './support/page.tsx';
+import { openViewTab } from './support/singleView.tsx';
 
 const cards = () => [...document.querySelectorAll<HTMLElement>('[data-card]')].map(({ dataset }) => dataset['card']);
 const card = (key: string) => document.querySelector(`[data-card="${key}"]`)?.textContent;
@@ -39,4 +45,32 @@ it('searches and filters the runs, and renames, pins, unpins and reopens a saved
   expect(within(recent).getByLabelText('Pin S3 forgets')).toBeDefined();
   await clickIn(recent, 'S3 forgets');
   expect(await cluster.now()).toMatchObject({ leaders: ['S1', 'S2'] });
+});
+
+const savedRun = (name: string): SavedRunMetadata => ({
+  id: name,
+  name,
+  title: null,
+  copy: 1,
+  pinned: false,
+  usedAt: 0,
+  size: 10,
+  core: RUN_VERSION,
+  contents: name,
+  picture: null,
+  facts: { nodes: 3, branches: 1, events: 0, at: { time: 0 }, atEnd: true, compared: false },
+});
+
+it('lists four saved runs until all are asked for, but every run that a search finds', async () => {
+  const { page, show } = await openViewTab();
+  const names = ['Crash 1', 'Partition', 'Crash 2', 'Crash 3', 'Crash 4', 'Last crash'];
+  const search = (query: string) => show(createElement(RecentRuns, { keeping: getAutosaver(page), rows: names.map(savedRun), query }));
+  const listed = () => textsIn(labelled('Recent'), 'li p > button');
+
+  await search('CRASH');
+  expect(listed()).toEqual(names.filter((name) => name !== 'Partition'));
+  await search('');
+  expect(listed()).toEqual(names.slice(0, 4));
+  await clickIn(labelled('Recent'), 'All 6');
+  expect(listed()).toEqual(names);
 });

@@ -101,3 +101,14 @@ it('restarts one node with only the options and bugs that were changed', async (
   expect(isDialogOpen()).toBe(false);
   expect(commands()).toEqual([]);
 });
+
+it('restarts a node without its last bug, and doesn’t send bugs that weren’t changed', async () => {
+  const { commands } = await openRun({ cluster: { nodes: THREE_NODES, bugs: ['votes-blindly'] } });
+  const restartAfterSwitching = async (label: string | RegExp) => {
+    await rightClick(node('S3'), 'Options and bugs…');
+    for (const text of [label, 'Restart S3']) await press(text);
+    return commands().at(-1);
+  };
+  expect(await restartAfterSwitching('PreVote')).toEqual({ type: 'restart', node: 'S3', options: { preVote: true } });
+  expect(await restartAfterSwitching(/votes-blindly$/)).toEqual({ type: 'restart', node: 'S3', bugs: [] });
+});
