@@ -27,6 +27,12 @@ it.each<[string, string, string, ...string[]]>([
   expect(span(...texts)).toEqual([`2026-06-01T${from}`, `2026-06-01T${until}`]);
 });
 
+// Each time would fit the other files exactly if it were read in the zone of one of them.
+it.each(['12:00:05', '15:00:05'])('a file without a time zone stays in UTC if the other files’ zones differ: %s', (time) => {
+  const texts = [WON, won('2026-06-01T15:00:01.000+0500'), plain(`2026-06-01 ${time}`)];
+  for (const files of [texts, texts.toReversed()]) expect(span(...files)).toEqual(['2026-06-01T10:00:00', `2026-06-01T${time}`]);
+});
+
 it('follows a change to summer time', () => {
   const text = won('2026-03-29T01:00:00.000+0100') + won('2026-03-29T03:10:00.000+0200') + plain('2026-03-29 03:20:00');
   expect(span(text)).toEqual(['2026-03-29T00:00:00', '2026-03-29T01:20:00']);

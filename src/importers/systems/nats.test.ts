@@ -48,3 +48,16 @@ it.each([
   ]);
   expect(importTexts(log).why[0]?.remarks.find(({ kind }) => kind === 'connectionClosed')?.whom).toEqual([peer]);
 });
+
+it.each([
+  ['route', 'rid', '3s', 3000],
+  ['client', 'cid', '12.5s', 12_500],
+  ['route', 'rid', '1m0s', 60_000],
+  ['client', 'cid', '2m3.25s', 123_250],
+])('reports how long the messages of a %s (%s) took to handle: %s', (_, id, duration, ms) => {
+  const log = logOf('n1', [
+    ['11.000', WON],
+    ['20.000', `127.0.0.1:43890 - ${id}:17 - Readloop processing time: ${duration}`],
+  ]);
+  expect(importTexts(log).why[0]?.remarks).toMatchObject([{ kind: 'slowProcessing', ms }]);
+});
