@@ -6,6 +6,7 @@ import { setupToScenarioFields } from '../../scenarios/export/writeRun.ts';
 import { decodeScenario } from '../../scenarios/decode/decode.ts';
 import { onlyInFullTier, chooseByTestTier } from '../../testing/sweep.ts';
 import type { ClusterUserCode } from '../../trace/run.ts';
+import type { ComparisonSetupChange } from '../contract/comparison.ts';
 import type { RunLinkContents } from './linkContents.ts';
 import { createPrng, nextIntBelow } from '../../base/prng.ts';
 import { ScenarioError } from '../../scenarios/decode/reader.ts';
@@ -150,6 +151,22 @@ describe('a link of version 1', () => {
       { ...plain, view: null },
     ]) {
       expect(readRunLink(writeRunLink(link))).toEqual(link);
+    }
+  });
+
+  it('round-trips every combination of the ways in which a compared cluster can differ', async () => {
+    const plain = await linkOfScenario(JSON.stringify({ version: 1, cluster: { nodes: ['S1'] }, steps: [] }));
+    const differences: Required<ComparisonSetupChange> = {
+      options: { preVote: true },
+      bugs: ['votes-blindly'],
+      core: true,
+      steps: { a: [{ crash: 'S1' }], b: [{ run: 10 }] },
+    };
+    let changes: ComparisonSetupChange[] = [{}];
+    for (const [key, value] of Object.entries(differences)) changes = changes.flatMap((change) => [change, { ...change, [key]: value }]);
+    for (const compared of changes) {
+      const view = { speed: null, panel: null, selection: null, compared };
+      expect(readRunLink(writeRunLink({ ...plain, view })).view).toEqual(view);
     }
   });
 
