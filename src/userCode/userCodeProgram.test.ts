@@ -207,6 +207,11 @@ describe('a warning about user code', () => {
       { what: 'stateGetter' },
     ],
     [
+      'a getter in the volatile state',
+      editReferenceRaft('  lastApplied: 0,', '  /*!*/ get unapplied() { return this.commitIndex - this.lastApplied; }, lastApplied: 0,'),
+      { what: 'stateGetter' },
+    ],
+    [
       'a handler left out',
       editReferenceRaft('export function onCommand', 'function takeCommand'),
       { kind: 'missingHandler', name: 'onCommand', near: null },
