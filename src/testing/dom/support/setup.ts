@@ -9,6 +9,8 @@ afterEach(async () => {
   try {
     await closePage();
   } finally {
+    // A lazy component keeps the export that it first loaded, even if that is a spy. Resetting makes the spy call the original.
+    vi.resetAllMocks();
     vi.restoreAllMocks();
     vi.unstubAllGlobals();
   }
