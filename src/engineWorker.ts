@@ -15,7 +15,7 @@ import { createEngineRequestHandler, prefetchLazyModules } from './session/engin
 const postToPage = (answer: EngineReply): void => {
   self.postMessage(answer);
 };
-const host = new WorkerHost([], () => postToPage({ lost: true }));
+const host = new WorkerHost(() => postToPage({ lost: true }));
 const engine = new Engine(
   (cluster) => host.reuseForRun(cluster),
   () => performance.now(),

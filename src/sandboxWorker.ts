@@ -93,7 +93,7 @@ function serveAsEngine(port: MessagePort, services: Services): void {
   const signalAlive = enableUserCode(port);
   const postToPage = (answer: EngineReply): void => port.postMessage(answer);
   const start = (name: string): Worker => new NodeWorker(script, { name });
-  const host = new WorkerHost([], () => postToPage({ lost: true }), {
+  const host = new WorkerHost(() => postToPage({ lost: true }), {
     start,
     stepTimeoutBeats: STEP_TIMEOUT_BEATS,
     mayBeSlow: createSlowWorkerCheck(start),

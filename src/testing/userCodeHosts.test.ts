@@ -115,7 +115,7 @@ describe.each(
     }
     expect(again).toEqual(wanted);
 
-    const host = new WorkerHost([], undefined, { start: standIn, stepTimeoutBeats: 1000 });
+    const host = new WorkerHost(undefined, { start: standIn, stepTimeoutBeats: 1000 });
     const apart: string[] = [];
     let inWorkers = Simulation.create(run, run.commands);
     await bootNodes(inWorkers, host);

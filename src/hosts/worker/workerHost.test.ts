@@ -65,7 +65,7 @@ beforeEach(async () => {
   vi.stubGlobal('Worker', StandIn);
   StandIn.all = [];
   idleLosses = 0;
-  host = new WorkerHost([], () => (idleLosses += 1));
+  host = new WorkerHost(() => (idleLosses += 1));
   await host.start(start('S1'));
 });
 
@@ -93,7 +93,7 @@ it('a worker that does not reply for 4 seconds is terminated, and the step fails
 it('an overdue worker is not terminated while mayBeSlow returns true', async () => {
   host.dispose();
   const mayBeSlow = vi.fn((_call: object) => true);
-  host = new WorkerHost([], undefined, { start: (name) => new Worker('', { name }), stepTimeoutBeats: 3, mayBeSlow });
+  host = new WorkerHost(undefined, { start: (name) => new Worker('', { name }), stepTimeoutBeats: 3, mayBeSlow });
   await host.start(start('S1'));
   worker(1).dumb = true;
   const step = lossOf(host.step('S1', beat));

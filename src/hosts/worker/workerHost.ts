@@ -66,15 +66,14 @@ const defaultOptions: WorkerHostOptions = {
 /** A `NodeHost` that runs each node in its own Web Worker and keeps a mirror of each node's memory on this thread. */
 export class WorkerHost implements NodeHost {
   readonly #processes = new Map<NodeId, WorkerProcess>();
-  #bugs: readonly string[];
+  #bugs: readonly string[] = [];
   readonly #options: WorkerHostOptions;
   readonly #onIdleLoss: () => void;
   readonly #watchdog = new WatchdogTimer();
   #watchdogInterval: ReturnType<typeof setInterval> | null = null;
 
   /** `onIdleLoss` is called when a worker dies with no call in progress; `lostWhileIdle` then returns the details. */
-  constructor(bugs: readonly string[] = [], onIdleLoss: () => void = () => undefined, options = defaultOptions) {
-    this.#bugs = bugs;
+  constructor(onIdleLoss: () => void = () => undefined, options = defaultOptions) {
     this.#options = options;
     this.#onIdleLoss = onIdleLoss;
   }
