@@ -1,7 +1,7 @@
 /** Configures Vite for the site's build and development server, and Vitest for the unit tests. */
 import { createHash } from 'node:crypto';
 import react from '@vitejs/plugin-react';
-import { configDefaults, defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config';
+import { configDefaults, defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
 import { chunksPlugin } from './tools/chunks.mjs';
 import { containerQueriesInRem } from './tools/containerQueries.mjs';
@@ -19,11 +19,6 @@ import { plainExportsPlugin } from './tools/plainExports.mjs';
 import { unitTestSequence } from './tools/testOrder.mjs';
 
 const DOM_TESTS = 'src/testing/dom/**/*.test.{ts,tsx}';
-
-/** A project that inherits the options below, except `maxWorkers`: its own value would override the one on the command line. */
-function testProject(test: TestUserConfig): TestProjectInlineConfiguration {
-  return { extends: true, test: { ...test, maxWorkers: 0 } };
-}
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },
@@ -65,8 +60,11 @@ export default defineConfig({
   },
   test: {
     projects: [
-      testProject({ name: 'node', include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'], exclude: [DOM_TESTS] }),
-      testProject({ name: 'dom', include: [DOM_TESTS], environment: 'happy-dom', setupFiles: ['src/testing/dom/support/setup.ts'] }),
+      { extends: true, test: { name: 'node', include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'], exclude: [DOM_TESTS] } },
+      {
+        extends: true,
+        test: { name: 'dom', include: [DOM_TESTS], environment: 'happy-dom', setupFiles: ['src/testing/dom/support/setup.ts'] },
+      },
     ],
     exclude: [...configDefaults.exclude, ...(process.env['FULL'] === '1' ? [] : ['**/*.full.test.ts'])],
     execArgv: [
