@@ -40,8 +40,16 @@ async function beatUntil(beat: () => Promise<void>, element: Locator, text: stri
   }).toPass({ intervals: [100], timeout: 30_000 });
 }
 
+/**
+ * Engines that a test has killed. Chromium sometimes keeps listing a terminated worker that had workers of its own, although its script
+ * has stopped. That an engine was terminated shows in its nodes' workers, which end only with it.
+ */
+const killedEngines = new WeakSet<Worker>();
+
+const liveWorkers = (page: Page): Worker[] => page.workers().filter((worker) => !killedEngines.has(worker));
+
 async function workerOf(page: Page, name: string): Promise<Worker> {
-  for (const worker of page.workers()) {
+  for (const worker of liveWorkers(page)) {
     if ((await worker.evaluate(() => self.name)) === name) return worker;
   }
   throw new Error(`no worker ${name}`);
@@ -56,7 +64,7 @@ const card = (page: Page): Locator => page.getByRole('alert', { name: 'Engine' }
 
 /** Expects one worker per node, plus one for the engine. */
 async function expectWorkers(page: Page, nodes: number): Promise<void> {
-  await expect.poll(() => page.workers().length).toBe(nodes + 1);
+  await expect.poll(() => liveWorkers(page).length).toBe(nodes + 1);
 }
 
 async function exported(page: Page): Promise<string> {
@@ -188,7 +196,9 @@ test(
     };
     const lose = async (way: keyof typeof waysToDie): Promise<void> => {
       await playground.play();
-      does(await workerOf(page, 'network'), waysToDie[way]);
+      const engine = await workerOf(page, 'network');
+      killedEngines.add(engine);
+      does(engine, waysToDie[way]);
       if (reasons[way].includes('cosmic ray')) await expect(card(page)).toContainText(/The engine stopped\..*cosmic ray/);
       else await beatUntil(() => clock.beat(), card(page), 'The engine hasn’t responded for 5 seconds.');
     };
