@@ -2,10 +2,10 @@
  * Checks that the fuzzer finds real bugs, shrinks the counterexample and blames the right line, and that it reports nothing for
  * correct code. Budgets are counted in events.
  */
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { runToCompletion } from '../../base/resumable.ts';
 import { findCounterexampleCommand } from '../../cli/commands/hunt.ts';
@@ -168,8 +168,10 @@ describe('the hunt command', () => {
     });
     return { code, out, said };
   }
+  const folder = mkdtempSync(join(tmpdir(), 'hunt-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
   function file(name: string, text: string | Buffer): string {
-    const path = join(mkdtempSync(join(tmpdir(), 'hunt-')), name);
+    const path = join(mkdtempSync(join(folder, 'file-')), name);
     writeFileSync(path, text);
     return path;
   }
