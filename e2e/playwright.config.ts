@@ -1,15 +1,20 @@
 /** Configures Playwright for the browser tests in Chromium, with one desktop and one phone project. */
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { browserArguments, findBrowser } from '../tools/browser.mjs';
 import { cacheFolder } from '../tools/bootstrap.mjs';
 
 // The test runner sets CHROMIUM_PATH. When Playwright is called directly, search for a browser in the same way.
 const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
+const isFull = process.env.FULL === '1';
 const report = process.env.PLAYWRIGHT_JSON_OUTPUT_FILE;
 // Playwright's workers load this file again after the web server has announced its port, which sets SITE_PORT.
 const port = process.env.SITE_PORT ?? '0';
 // Animations cost processor time. A test about motion asks for it: `test.use({ reducedMotion: 'no-preference' })`.
 const contextOptions = { reducedMotion: 'reduce' } as const;
+
+/** Each worker has a browser with several processes, so memory limits their number before the cores of a large machine do. */
+const MAX_WORKERS = 8;
 
 /** V8 spends processor time in the background to make a page faster later. A test's page ends too soon to repay that. */
 const v8Flags = [
@@ -30,11 +35,12 @@ export default defineConfig({
   // Node strips the types itself. Playwright's Babel is many times slower on the hundreds of source files that the tests import.
   build: { external: ['**/*'] },
   // Playwright empties this folder at its start, and one tier must not delete the other's screenshots of failures.
-  outputDir: `${cacheFolder}/e2e-results/${process.env.FULL === '1' ? 'full' : 'quick'}`,
-  workers: 2,
+  outputDir: `${cacheFolder}/e2e-results/${isFull ? 'full' : 'quick'}`,
+  // A worker with its browser keeps nearly one core busy. The quick tier leaves the other cores to the unit tests beside it.
+  workers: isFull ? Math.min(availableParallelism(), MAX_WORKERS) : 2,
   fullyParallel: true,
   // Tests tagged @full take minutes, and run only with FULL=1.
-  ...(process.env.FULL === '1' ? {} : { grepInvert: /@full/ }),
+  ...(isFull ? {} : { grepInvert: /@full/ }),
   forbidOnly: process.env.CI !== undefined,
   retries: 0,
   // The timeouts are generous because the tests may share two slow cores with other work.
