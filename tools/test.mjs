@@ -34,10 +34,10 @@ const single = suites.find(({ name }) => name === which);
 if (single === undefined && !groups.includes(which)) {
   giveUp(`There is no suite "${which}"; there are ${[...groups, ...suites.map(({ name }) => name)].join(', ')}.`);
 }
-const unknownFile = single === undefined ? null : describeUnknownFile(single, extra);
+const isFull = which === 'full' || process.env.FULL === '1';
+const unknownFile = single === undefined ? null : describeUnknownFile(single, extra, isFull);
 if (unknownFile !== null) giveUp(unknownFile);
 const { save, after } = single === undefined ? groupOptions() : {};
-const isFull = which === 'full' || process.env.FULL === '1';
 const quickResults = after === undefined ? [] : savedResults(after);
 
 // Exit when the output pipe closes, as with `| head`.

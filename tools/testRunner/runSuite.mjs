@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { cacheFolder, root } from '../bootstrap.mjs';
 import { measureProcessorTime } from './processorTime.mjs';
-import { commandFor } from './selection.mjs';
+import { commandFor, fileArguments } from './selection.mjs';
 import { isFailed, withExitCode } from './tally.mjs';
 
 /**
@@ -32,7 +32,7 @@ export async function runSuite(suite, { args, env, onOutput }) {
   mkdirSync(reports, { recursive: true });
   const reportFile = join(reports, `${suite.name}-${process.pid}.json`);
   const reporting = suite.framework?.reportTo(reportFile);
-  const tests = suite.tests === undefined || hasFileFilter(args) ? [] : [suite.tests];
+  const tests = suite.tests === undefined || fileArguments(args).length > 0 ? [] : [suite.tests];
   const stream = onOutput === undefined ? 'inherit' : 'pipe';
 
   const started = performance.now();
@@ -68,18 +68,10 @@ export async function runSuite(suite, { args, env, onOutput }) {
 
   const reported = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
   const results = reported.map((result) =>
-    isFailed(result) && result.filter !== undefined ? { ...result, rerun: commandFor(suite, [result.filter], env.FULL === '1') } : result,
+    isFailed(result) && result.filter !== undefined ? { ...result, rerun: commandFor(suite, result.filter, env.FULL === '1') } : result,
   );
   const seconds = (performance.now() - started) / 1000;
   return { suite, results: withExitCode(results, exitCode, suite.name), output, seconds, processorSeconds: stopMeasuring() };
-}
-
-/**
- * Returns whether Playwright's arguments select files. A word after an option may be its value, and counts only if it has `.spec`.
- * @param {string[]} args
- */
-export function hasFileFilter(args) {
-  return args.some((argument, i) => argument.includes('.spec') || (!argument.startsWith('-') && !/^-[^=]*$/.test(args[i - 1] ?? '')));
 }
 
 /** @param {string} file @returns {unknown} null if the program didn't write it */

@@ -1,18 +1,7 @@
 import { expect, it } from 'vitest';
-import { hasFileFilter, runSuite } from './runSuite.mjs';
+import { runSuite } from './runSuite.mjs';
 import { suites } from './suites.mjs';
 import type { TestResult } from './tally.mjs';
-
-it.each([
-  ['time', true],
-  ['--project=webkit time', true],
-  ['-g reload everywhere', true],
-  ['--headed time.spec.ts', true],
-  ['--project webkit', false],
-  ['--shard=1/2 -g reload', false],
-])('the arguments "%s" select files: %s', (line, expected) => {
-  expect(hasFileFilter(line.split(' '))).toBe(expected);
-});
 
 it.each([
   [{}, 'npm run e2e -- a.spec.ts:7'],
@@ -20,8 +9,8 @@ it.each([
 ])('with the environment %j, a failed test gets the command "%s"', async (env, command) => {
   const e2e = suites.find(({ name }) => name === 'e2e') ?? expect.unreachable();
   const reported: TestResult[] = [
-    { id: 'a', outcome: 'failed', filter: 'a.spec.ts:7' },
-    { id: 'b', outcome: 'passed', filter: 'a.spec.ts:9' },
+    { id: 'a', outcome: 'failed', filter: ['a.spec.ts:7'] },
+    { id: 'b', outcome: 'passed', filter: ['a.spec.ts:9'] },
   ];
   const framework = { ...(e2e.framework ?? expect.unreachable()), results: () => reported };
   const { results } = await runSuite({ ...e2e, command: ['--version'], framework }, { args: [], env, onOutput: () => undefined });

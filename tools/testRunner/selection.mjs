@@ -6,24 +6,40 @@ import { suites } from './suites.mjs';
 
 /** @typedef {import('./suites.mjs').Suite} Suite */
 
-/** An argument that names one test file, with an optional line. Globs and regular expressions don't match. */
-const TEST_FILE_ARGUMENT = /^(?!-)([\w./\\:-]+?\.(?:test|spec)\.tsx?)(?::\d+)*$/;
+const TEST_FILE_NAME = /\.(?:test|spec)\.tsx?(?::\d+)*$/;
+/** The characters of globs and regular expressions, which only the frameworks can match. */
+const PATTERN_CHARACTER = /[*?+|^$()[\]{}]|\\\./;
 
 /**
- * Finds an argument that names a test file which the suite doesn't have. Vitest and Playwright ignore such an argument if another
- * one matches, so the run would pass without those tests.
+ * Returns the arguments that select files. A word after an option may be its value, and counts only if it names a test file.
+ * @param {string[]} args
+ */
+export function fileArguments(args) {
+  // Playwright's `--project` takes every word up to the next option.
+  const mayBeValue = (/** @type {number} */ i) =>
+    /^-[^=]*$/.test(args[i - 1] ?? '') || args.slice(0, i).findLast((earlier) => earlier.startsWith('-')) === '--project';
+  return args.filter((argument, i) => !argument.startsWith('-') && (TEST_FILE_NAME.test(argument) || !mayBeValue(i)));
+}
+
+/**
+ * Finds an argument that matches none of the suite's test files. Vitest and Playwright ignore such an argument if another one
+ * matches, so the run would pass with other tests than the user meant.
  * @param {Suite} suite
  * @param {string[]} args
+ * @param {boolean} isFull
  * @returns {string | null} a message for the user, or null if every named file exists
  */
-export function describeUnknownFile(suite, args) {
+export function describeUnknownFile(suite, args, isFull) {
   if (suite.framework === undefined) return null;
-  for (const argument of args) {
-    const name = TEST_FILE_ARGUMENT.exec(argument)?.[1];
-    if (name === undefined || hasFile(suite, name)) continue;
+  for (const argument of fileArguments(args)) {
+    const name = argument.replace(/(?::\d+)+$/, '');
+    if (PATTERN_CHARACTER.test(name) || hasFile(suite, name)) continue;
     const owner = suites.find((other) => hasFile(other, name));
-    if (owner === undefined) return `There is no test file "${name}".`;
-    return `"${name}" belongs to another suite: ${commandFor(owner, [argument], false)}`;
+    if (owner !== undefined) return `"${name}" belongs to another suite: ${commandFor(owner, [argument], isFull)}`;
+    if (/[/\\]|\.tsx?$/.test(name)) return `There is no test file "${name}".`;
+    // Without `--`, npm takes the option for itself and passes on only its value.
+    const byTitle = [...args.filter((other) => other !== argument), suite.framework.titleOption, argument];
+    return `There is no test file "${name}". To select tests by their title: ${commandFor(suite, byTitle, isFull)}`;
   }
   return null;
 }
@@ -60,8 +76,10 @@ export function commandFor({ name }, args, isFull) {
 export function describeSelection({ suite, results }, args, isFull) {
   if (suite.framework === undefined) return [];
   const hasRun = results.some(({ file, outcome }) => file !== undefined && outcome !== 'skipped');
+  const { titleOption } = suite.framework;
+  const noTestRan = args.includes(titleOption) ? `No test ran. ${titleOption} takes a regular expression for the title.` : 'No test ran.';
   return [
-    ...(hasRun ? [] : ['No test ran.']),
+    ...(hasRun ? [] : [noTestRan]),
     ...(isFull || suite.isLeftOutOfQuick ? [] : [`To include the full tier’s tests: ${commandFor(suite, args, true)}`]),
   ];
 }

@@ -20,6 +20,7 @@ const tool = (/** @type {string} */ name) => join(root, 'tools', name);
  * @property {Framework} [framework] without one, the suite is a single test: its exit code
  *
  * @typedef {object} Framework
+ * @property {string} titleOption the option that selects tests by their title
  * @property {(file: string) => { args: string[], env: Record<string, string> }} reportTo makes it write its JSON report there
  * @property {(report: any) => import('./tally.mjs').TestResult[]} results
  * @property {(output: string, job: { args: string[], isFull: boolean }) => string} progress how far it is, from its output so far
@@ -50,6 +51,7 @@ const isFullOnlyFile = (/** @type {string} */ path) => /\.full\.test\./.test(pat
 
 /** @type {Framework} */
 const vitest = {
+  titleOption: '-t',
   reportTo: (file) => ({ args: ['--reporter=default', '--reporter=json', `--outputFile.json=${file}`], env: {} }),
   results: resultsOfVitest,
   // A file's line names its project, as `|dom|` or, with colours, between spaces.
@@ -65,6 +67,7 @@ const vitest = {
 
 /** @type {Framework} */
 const playwright = {
+  titleOption: '-g',
   reportTo: (file) => ({ args: [], env: { PLAYWRIGHT_JSON_OUTPUT_FILE: file } }),
   results: resultsOfPlaywright,
   progress: (output) => {

@@ -9,7 +9,7 @@ import { root } from '../bootstrap.mjs';
  * @property {string} id the same for a test in both tiers
  * @property {'passed' | 'failed' | 'skipped'} outcome
  * @property {string} [file] the name of its file; a suite that is one command has none
- * @property {string} [filter] the argument that selects the test, or at least its file
+ * @property {string[]} [filter] the arguments that select the test, or at least its file
  * @property {string} [rerun] for a failed test, the command that runs it again
  * @property {number} [seconds] by the clock
  * @property {string} [warning] why the test checked less than usual, from a Playwright annotation of the type `warning`
@@ -22,18 +22,33 @@ import { root } from '../bootstrap.mjs';
 export function resultsOfVitest(report) {
   return (report?.testResults ?? []).flatMap((/** @type {any} */ { name = '', status, assertionResults = [] }) => {
     const file = basename(name);
-    const filter = relative(root, name).replaceAll('\\', '/');
+    const path = relative(root, name).replaceAll('\\', '/');
+    // One command for the file reruns several failures better than a command for each.
+    const hasSeveralFailures = assertionResults.filter((/** @type {any} */ test) => test.status === 'failed').length > 1;
     /** @type {TestResult[]} */
-    const results = assertionResults.map((/** @type {any} */ test) => ({
-      id: `${filter} › ${test.fullName}`,
-      outcome: outcomeOfVitest(test.status),
-      file,
-      filter,
-      seconds: (test.duration ?? 0) / 1000,
-    }));
+    const results = assertionResults.map((/** @type {any} */ test) => {
+      // Vitest matches `-t` against the titles joined in this way.
+      const title = [...(test.ancestorTitles ?? []), test.title].join(' > ');
+      return {
+        id: `${path} › ${title}`,
+        outcome: outcomeOfVitest(test.status),
+        file,
+        filter: hasSeveralFailures ? [path] : [path, '-t', patternOfTitle(title)],
+        seconds: (test.duration ?? 0) / 1000,
+      };
+    });
     // A file that fails without a failed test didn't load, or broke in a hook.
-    return status === 'failed' && !results.some(isFailed) ? [...results, { id: filter, outcome: 'failed', file, filter }] : results;
+    return status === 'failed' && !results.some(isFailed) ? [...results, { id: path, outcome: 'failed', file, filter: [path] }] : results;
   });
+}
+
+/**
+ * Returns a regular expression for the first line of a title. `RegExp.escape` would also encode its spaces, which is hard to read.
+ * @param {string} title
+ */
+function patternOfTitle(title) {
+  // The anchor keeps a title that begins with a hyphen from being read as an option.
+  return `^${title.replace(/\n.*/s, '').replaceAll(/[\\.*+?^$|()[\]{}]/g, '\\$&')}`;
 }
 
 /** @param {string} status @returns {TestResult['outcome']} */
@@ -59,7 +74,7 @@ export function resultsOfPlaywright(report) {
       id: `[${projectName}] ${titles.join(' › ')}`,
       outcome: outcomes[status] ?? 'failed',
       file: basename(file),
-      filter: `${file}:${line}`,
+      filter: [`${file}:${line}`],
       seconds: (results?.[0]?.duration ?? 0) / 1000,
       warning: annotations?.find((/** @type {any} */ { type }) => type === 'warning')?.description,
     })),

@@ -60,9 +60,19 @@ describe("Vitest's report", () => {
     expect(totalLine(resultsOfVitest({ testResults: [{ status: 'failed', assertionResults }] }))).toBe('2 passed, 1 failed, 2 skipped');
   });
 
-  test('names a test by its path in the project', () => {
-    const file = { name: join(root, 'src', 'a.test.ts'), assertionResults: [{ status: 'failed', fullName: 'adds up' }] };
-    expect(resultsOfVitest({ testResults: [file] })).toMatchObject([{ id: 'src/a.test.ts › adds up', filter: 'src/a.test.ts' }]);
+  const resultsOfFailures = (...titles: string[]) => {
+    const assertionResults = titles.map((title) => ({ status: 'failed', ancestorTitles: ['a log'], title }));
+    return resultsOfVitest({ testResults: [{ name: join(root, 'src', 'a.test.ts'), assertionResults }] });
+  };
+
+  test('names a test by its path in the project, and selects it by its title', () => {
+    expect(resultsOfFailures('is [1] (§5.3)\nand more')).toMatchObject([
+      { id: 'src/a.test.ts › a log > is [1] (§5.3)\nand more', filter: ['src/a.test.ts', '-t', String.raw`^a log > is \[1\] \(§5\.3\)`] },
+    ]);
+  });
+
+  test('selects the whole file if several of its tests failed', () => {
+    expect(resultsOfFailures('one', 'two').map(({ filter }) => filter)).toEqual([['src/a.test.ts'], ['src/a.test.ts']]);
   });
 
   test('a file that does not load is a failure', () => {
@@ -86,7 +96,7 @@ test('browser tests with the same title are told apart by their groups', () => {
   const specs = [{ file: 'a.spec.ts', line: 7, title: 'plays', tests: [{ projectName: 'desktop', status: 'unexpected' }] }];
   const suites = [{ title: 'a.spec.ts', suites: ['by mouse', 'by keyboard'].map((title) => ({ title, specs })) }];
   expect(resultsOfPlaywright({ suites })).toMatchObject([
-    { id: '[desktop] a.spec.ts › by mouse › plays', filter: 'a.spec.ts:7' },
+    { id: '[desktop] a.spec.ts › by mouse › plays', filter: ['a.spec.ts:7'] },
     { id: '[desktop] a.spec.ts › by keyboard › plays' },
   ]);
 });
