@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { runToCompletion } from '../../base/resumable.ts';
 import { labTests } from '../../grader/lab/labTests.ts';
 import { runLabTest } from '../../grader/lab/runLabTest.ts';
@@ -16,12 +16,7 @@ import { runWith } from '../parser/command.testkit.ts';
 import { replayAsTraceLines } from './failureTrace.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'exec-'));
-// The command saves a failed run in a temporary folder, and leaves it there for the user.
-beforeAll(() => void vi.stubEnv('TMPDIR', folder));
-afterAll(() => {
-  vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 let programs = 0;
 
