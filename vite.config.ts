@@ -78,6 +78,7 @@ export default defineConfig({
     ],
     // Most tests run faster than their imports load, so test files share modules. A test that changes module state must restore it.
     isolate: false,
+    globalSetup: 'tools/testTemporaryFolder.mjs',
     sequence: await unitTestSequence(),
     maxWorkers: '100%',
     // The timeouts only catch hangs. They are long because the tests may share two slow cores with other work.
