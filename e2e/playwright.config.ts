@@ -1,8 +1,8 @@
 /** Configures Playwright for the browser tests in Chromium, with one desktop and one phone project. */
-import { availableParallelism } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { browserArguments, findBrowser } from '../tools/browser.mjs';
 import { cacheFolder } from '../tools/bootstrap.mjs';
+import { browserWorkerCount } from '../tools/testRunner/browserWorkers.mjs';
 
 // The test runner sets CHROMIUM_PATH. When Playwright is called directly, search for a browser in the same way.
 const executablePath = process.env.CHROMIUM_PATH || (await findBrowser());
@@ -12,9 +12,6 @@ const report = process.env.PLAYWRIGHT_JSON_OUTPUT_FILE;
 const port = process.env.SITE_PORT ?? '0';
 // Animations cost processor time. A test about motion asks for it: `test.use({ reducedMotion: 'no-preference' })`.
 const contextOptions = { reducedMotion: 'reduce' } as const;
-
-/** Each worker has a browser with several processes, so memory limits their number before the cores of a large machine do. */
-const MAX_WORKERS = 8;
 
 /** V8 spends processor time in the background to make a page faster later. A test's page ends too soon to repay that. */
 const v8Flags = [
@@ -36,8 +33,8 @@ export default defineConfig({
   build: { external: ['**/*'] },
   // Playwright empties this folder at its start, and one tier must not delete the other's screenshots of failures.
   outputDir: `${cacheFolder}/e2e-results/${isFull ? 'full' : 'quick'}`,
-  // A worker with its browser keeps nearly one core busy. The quick tier leaves the other cores to the unit tests beside it.
-  workers: isFull ? Math.min(availableParallelism(), MAX_WORKERS) : 2,
+  // The quick tier leaves the other cores to the unit tests that run beside it.
+  workers: isFull ? browserWorkerCount() : 2,
   fullyParallel: true,
   // Tests tagged @full take minutes, and run only with FULL=1.
   ...(isFull ? {} : { grepInvert: /@full/ }),
