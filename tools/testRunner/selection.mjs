@@ -6,7 +6,7 @@ import { suites } from './suites.mjs';
 
 /** @typedef {import('./suites.mjs').Suite} Suite */
 
-const TEST_FILE_NAME = /\.(?:test|spec)\.tsx?(?::\d+)*$/;
+const TEST_FILE_NAME = /\.(?:test|spec)(?:\.tsx?)?(?::\d+)*$/;
 /** The characters of globs and regular expressions, which only the frameworks can match. */
 const PATTERN_CHARACTER = /[*?+|^$()[\]{}]|\\\./;
 

@@ -14,6 +14,7 @@ it.each([
   ['--project=webkit time', ['time']],
   ['-g reload everywhere', ['everywhere']],
   ['--headed time.spec.ts:4', ['time.spec.ts:4']],
+  ['--headed time.spec', ['time.spec']],
   ['--project webkit firefox', []],
   ['--shard=1/2 -g reload', []],
 ])('of the arguments "%s", these select files: %j', (line, expected) => {
