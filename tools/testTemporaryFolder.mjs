@@ -7,7 +7,11 @@ import { join } from 'node:path';
 
 /** Vitest calls this before it starts its workers, and calls the result when they have ended. */
 export function setup() {
-  const folder = mkdtempDisposableSync(join(tmpdir(), 'unit-'));
+  const parent = tmpdir();
+  const folder = mkdtempDisposableSync(join(parent, 'unit-'));
   process.env.TMPDIR = folder.path;
-  return () => folder.remove();
+  return () => {
+    process.env.TMPDIR = parent;
+    folder.remove();
+  };
 }
