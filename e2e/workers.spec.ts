@@ -42,7 +42,7 @@ async function beatUntil(beat: () => Promise<void>, element: Locator, text: stri
 
 /**
  * Engines that a test has killed. Chromium sometimes keeps listing a terminated worker that had workers of its own, although its script
- * has stopped. That an engine was terminated shows in its nodes' workers, which end only with it.
+ * has stopped. So the tests check that the engine's node workers have ended, which happens only when the engine does.
  */
 const killedEngines = new WeakSet<Worker>();
 

@@ -1,3 +1,4 @@
+/** Tests the number of Vitest workers that results from vite.config.ts. A wrong number fails no other test, but slows them all. */
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { createVitest } from 'vitest/node';
