@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
 import packageFile from './package.json' with { type: 'json' };
+import { chunkLoadingPlugin } from './tools/chunkLoading.mjs';
 import { chunksPlugin } from './tools/chunks.mjs';
 import { containerQueriesInRem } from './tools/containerQueries.mjs';
 import { hoverBackgroundsNeedMouse } from './tools/hoverBackgrounds.mjs';
@@ -32,6 +33,7 @@ export default defineConfig({
     thumbnailsPlugin(),
     sandboxPlugin(),
     chunksPlugin(),
+    chunkLoadingPlugin({ early: 'thread', first: 'firstWords' }),
     embedExamplePlugin(),
     offlinePlugin(),
     plainExportsPlugin(),

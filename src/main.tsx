@@ -13,7 +13,7 @@ import { App } from './ui/app/App.tsx';
 import { ErrorPanel } from './ui/app/ErrorBoundary.tsx';
 import { preloadFirstScreen } from './ui/app/lazyParts.ts';
 import { initialHistoryEntry } from './ui/state/address/historyEntry.ts';
-import { loadTranslation, loadWords, tagChunkLoadErrors, pageLanguage } from './ui/state/language.tsx';
+import { loadTranslation, loadWords, pageLanguage } from './ui/state/language.tsx';
 import { fatalErrorWords } from './i18n/en/failure.ts';
 import { supportBrowserTranslation } from './ui/state/browserTranslation.ts';
 import { ignoreHeldShortcuts, ignoreInputMethodKeys } from './ui/state/keyboard.ts';
@@ -25,7 +25,6 @@ if (rootElement === null) throw new Error('index.html has no #root');
 // Used by the benchmarks, and handy in the browser console.
 Object.assign(window, { frameTimings: () => animationFrameLoop.timings });
 document.documentElement.lang = pageLanguage().tag;
-tagChunkLoadErrors();
 ignoreInputMethodKeys();
 ignoreHeldShortcuts();
 supportBrowserTranslation();

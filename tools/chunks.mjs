@@ -81,13 +81,6 @@ const groups = [
 /** Short hashes and one name for all style sheets keep the entry script small, because it lists every file that may be loaded later. */
 const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/asset-[hash:7][extname]' };
 
-/**
- * Preloads scripts only from the HTML. Otherwise the entry would list the dependencies of every lazy chunk, and every visitor
- * would download that list. The price is one more round trip for a lazy chunk. Style sheets are always listed.
- * @type {import('vite').ModulePreloadOptions}
- */
-const modulePreload = { polyfill: false, resolveDependencies: (_file, scripts, { hostType }) => (hostType === 'html' ? scripts : []) };
-
 /** The workers' chunks: one for each worker's static imports, and the node workers' script, which the engine worker imports too. */
 const workerSplitting = {
   groups: [
@@ -105,14 +98,13 @@ const licenceNotice = ({ moduleIds }) =>
     ? '/*! Includes Mediabunny, (c) Vanilagy and contributors, under MPL-2.0. Licence: ../licenses.txt. Source: npm package "mediabunny". */'
     : '';
 
-/** Returns the Vite plugin that applies this chunk layout to the production build and preloads the first chunks. */
+/** Returns the Vite plugin that applies this chunk layout to the production build. */
 export function chunksPlugin() {
   return {
     name: 'chunks',
     apply: /** @type {const} */ ('build'),
     config: () => ({
       build: {
-        modulePreload,
         rolldownOptions: {
           output: {
             ...fileNames,
@@ -123,35 +115,7 @@ export function chunksPlugin() {
       },
       worker: { plugins: () => [workerEntriesPlugin()], rolldownOptions: { output: { codeSplitting: workerSplitting } } },
     }),
-    transformIndexHtml: {
-      order: /** @type {const} */ ('post'),
-      /**
-       * @param {string} _html
-       * @param {{ bundle?: import('vite').Rollup.OutputBundle }} context
-       * @returns {import('vite').HtmlTagDescriptor[]}
-       */
-      handler: (_html, { bundle = {} }) => [
-        {
-          tag: 'script',
-          attrs: { type: 'module', async: true, fetchpriority: 'high', src: `./${chunkOf(bundle, 'thread')}` },
-          injectTo: 'head',
-        },
-        { tag: 'link', attrs: { rel: 'modulepreload', href: `./${chunkOf(bundle, 'firstWords')}` }, injectTo: 'head' },
-      ],
-    },
   };
-}
-
-/**
- * @param {import('vite').Rollup.OutputBundle} bundle
- * @param {string} name one of the groups
- * @returns {string} its file
- */
-function chunkOf(bundle, name) {
-  for (const output of Object.values(bundle)) {
-    if (output.type === 'chunk' && output.name === name) return output.fileName;
-  }
-  throw new Error(`The build has no chunk "${name}", which the page loads ahead.`);
 }
 
 // WebKit runs a worker's entry script a second time when a lazily loaded script imports from it, because it doesn't recognise the

@@ -20,6 +20,7 @@ const siteSources = [
   'docs/teach/lectures.md',
   'docs/teach/quiz.md',
   'docs/teach/quiz-answers.md',
+  'tools/chunkLoading.mjs',
   'tools/chunks.mjs',
   'tools/containerQueries.mjs',
   'tools/hoverBackgrounds.mjs',

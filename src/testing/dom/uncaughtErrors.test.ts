@@ -2,16 +2,15 @@
 import { screen } from '@testing-library/dom';
 import { expect, it } from 'vitest';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
-import { tagChunkLoadErrors } from '../../ui/state/language.tsx';
+import { loadChunk } from '../../session/page/chunkLoading.ts';
 import { openPage, settle, settleAfter } from './support/page.tsx';
 
 const notices = (): string => screen.getByRole('status', { name: 'Messages' }).textContent;
 
 it('keeps the notice about a script that failed to load when another run opens, but not that about another error', async () => {
   const { page } = await openPage();
-  tagChunkLoadErrors();
   const payload = new TypeError('Failed to fetch dynamically imported module');
-  dispatchEvent(Object.assign(new Event('vite:preloadError'), { payload }));
+  await expect(loadChunk(() => Promise.reject(payload))).rejects.toBe(payload);
   for (const reason of [payload, new Error('cosmic ray')]) dispatchEvent(Object.assign(new Event('unhandledrejection'), { reason }));
   await settle();
   expect(notices()).toMatch(/couldn’t be fetched.*cosmic ray/);

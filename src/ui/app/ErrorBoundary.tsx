@@ -5,7 +5,8 @@ import { formatErrorWithStack } from '../../base/assert.ts';
 import type { CoreUiWords } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
 import { copyToClipboard } from '../state/files.ts';
-import { isChunkLoadError, useWords } from '../state/language.tsx';
+import { isChunkLoadError } from '../../session/page/chunkLoading.ts';
+import { useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
 
 export interface ErrorPanelProps {

@@ -1,7 +1,8 @@
 // Tells the user about errors that no error boundary catches.
 
 import { useEffect } from 'react';
-import { isChunkLoadError, useWords } from '../state/language.tsx';
+import { isChunkLoadError } from '../../session/page/chunkLoading.ts';
+import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 
 /** Matches the browser's warning about a ResizeObserver loop, and its placeholder for an error in a script from another origin. */

@@ -13,7 +13,7 @@ import {
 } from 'react';
 import { changePendingOperationCount } from '../../session/page/busy.ts';
 import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from '../../session/page/idle.ts';
-import { isChunkLoadError } from '../state/language.tsx';
+import { isChunkLoadError } from '../../session/page/chunkLoading.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { RetryingSuspense } from './RetryingSuspense.tsx';
 

@@ -66,20 +66,6 @@ export const useExperimentWords = () => use(loadWords('numbers'));
 export const useEditorWords = () => use(loadWords('editor'));
 export const useWriteRaftWords = () => use(loadWords('write'));
 
-/** The `name` given to errors from a lazily loaded chunk that couldn't be fetched. */
-const CHUNK_ERROR_NAME = 'MissingPart';
-
-/** Starts tagging the errors of failed chunk downloads, so that `isChunkLoadError` can recognise them. */
-export function tagChunkLoadErrors(): void {
-  window.addEventListener('vite:preloadError', ({ payload }) => {
-    payload.name = CHUNK_ERROR_NAME;
-  });
-}
-
-export function isChunkLoadError(error: unknown): boolean {
-  return error instanceof Error && error.name === CHUNK_ERROR_NAME;
-}
-
 /** Provides the initial message catalogue to every component. */
 const WordsContext = createContext<FirstRenderWords | null>(null);
 
