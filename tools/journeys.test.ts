@@ -19,6 +19,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'they need runs of very many events, or the sandbox in two tabs': ['long', 'crashedTab'],
   'they don’t fit into the processor time of the quick tier': ['clip', 'walk', 'hostile', 'mitLab', 'unequalNodes', 'diskFaults'],
   'Back and Forward have their quick journey in history.spec.ts': ['navigation', 'slowNetwork', 'leavingEditor', 'openingExercise'],
+  'every journey downloads scripts, and the loader has unit tests': ['downloads'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
   'they add the rarer controls of features that have their own spec files': [
     'controls/editor',

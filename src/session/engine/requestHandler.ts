@@ -97,8 +97,10 @@ async function dispatchUpdateRequest(
   switch (request.op) {
     case 'open':
       return engine.open(request);
-    case 'scenario':
-      return (await loadScenarioDocuments()).openScenario(engine, request.text, await loadWording());
+    case 'scenario': {
+      const [{ openScenario }, wording] = await Promise.all([loadScenarioDocuments(), loadWording()]);
+      return openScenario(engine, request.text, wording);
+    }
     case 'advance':
       return engine.advance(request.until, request.budgetMs, request.lastEvent);
     case 'step':

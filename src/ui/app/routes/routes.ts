@@ -7,6 +7,7 @@ import { parseShortUrlHash } from '../../state/address/shareLinks.ts';
 import { openLab } from '../../state/lab/openLab.ts';
 import { type AppMode, screenStore, showOverlayPage } from '../../state/mode.ts';
 import { openBuiltInRunAt, openLessonAt, openRunLink } from './openRuns.ts';
+import { prefetchMode } from './prefetchMode.ts';
 
 interface Route {
   /** The mode that the address names. A run mode is only the usual one: a shared run with code, for example, opens in the editor. */
@@ -90,6 +91,8 @@ function showMode(mode: AppMode): void {
 /** Opens the address that the page was loaded with. After a reload, whatever covered the run still does. */
 export async function openInitialUrlHash(page: PageController, hash: string): Promise<boolean> {
   const screen = screenStore.getState();
+  const mode = routes.find(({ match }) => match(hash) !== null)?.mode;
+  if (mode !== undefined) prefetchMode(mode);
   const isOpen = await openUrlHash(page, hash);
   if (initialHistoryEntry !== null) screenStore.setState(screen);
   return isOpen;

@@ -1,0 +1,62 @@
+/** Tests that the page requests its files in few round trips, and reports one that fails. */
+import { fatalErrorWords } from '../src/i18n/en/failure.ts';
+import { expect, type Page, test } from './support/test.ts';
+import { Visitor } from './support/visitor.ts';
+
+/** The scripts that every visit loads before it can open an address. */
+const FIRST_SCRIPTS = /^(index|rolldown-runtime|thread|firstWords|laterWords|frame|picture|selection|narration|panels|\w*[wW]orker)$/;
+
+/** Holds back all other scripts until `release` is called. `requested` lists their names. */
+async function holdLaterScripts(page: Page): Promise<{ requested: string[]; release: () => void }> {
+  const requested: string[] = [];
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.route('**/assets/*.js', async (route) => {
+    const [, name = ''] = /([^/]+?)-[\w-]{7,8}\.js$/.exec(route.request().url()) ?? [];
+    if (!FIRST_SCRIPTS.test(name)) {
+      requested.push(name);
+      await released;
+    }
+    await route.continue();
+  });
+  return { requested, release };
+}
+
+// Each list has the code that opens the run, one of its indirect imports if it has any, the view, and the view's texts.
+const links = [
+  { hash: '#scenario=figure-7', scripts: ['library', 'GuidedMode'], region: 'Story' },
+  { hash: '#lesson=a-write', scripts: ['lessonNavigation', 'objectModel', 'GuidedLesson', 'teachingWords'], region: 'Lesson' },
+  { hash: '#write', scripts: ['openEditor', 'codeMirror', '_virtual_sandboxScript', 'EditorMode', 'editorWords'], region: 'Now' },
+];
+
+for (const { hash, scripts, region } of links) {
+  test(`${hash} requests the scripts of its run and of its view together`, { tag: '@full' }, async ({ page }) => {
+    const { requested, release } = await holdLaterScripts(page);
+    await page.goto(`./${hash}`, { waitUntil: 'commit' });
+    await expect.poll(() => requested).toEqual(expect.arrayContaining(scripts));
+    release();
+    await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
+  });
+}
+
+test.describe('a view’s style sheet', { tag: '@full' }, () => {
+  test('doesn’t delay the view’s script, and the view waits for it', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    await page.route('**/assets/*.css', (route) => released.then(() => route.continue()));
+    const script = page.waitForResponse('**/assets/CommandPalette-*.js');
+    await visitor.press(/^Find/);
+    // Importing the script resolves once it has run, so the dialog could have opened by then.
+    await page.evaluate((url) => import(url).then(() => new Promise(requestAnimationFrame)), (await script).url());
+    await expect(page.getByRole('region', { name: 'Loading…' })).toBeVisible();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    release();
+    await expect(page.getByRole('dialog')).toBeVisible();
+  });
+
+  test('is reported if it fails', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await page.route('**/assets/*.css', (route) => route.abort());
+    await visitor.press(/^Find/);
+    await expect(page.getByRole('alert')).toContainText(fatalErrorWords.missing);
+  });
+});
