@@ -12,6 +12,7 @@ import { defaultDiskSettings, defaultNetworkSettings, emptyClusterSetup } from '
 import { RaftCluster } from '../playwright/raftCluster.ts';
 import { showEverything } from '../playwright/showEverything.ts';
 import { type BenchRow, median } from './benchTable.ts';
+import { measuredLinks, RESPONSE_DELAY_MS, timeLinkLoading } from './linkLoadingBench.ts';
 import { benchUiInteractionLatency } from './pageMomentsBench.ts';
 import { measureAlternately, measureTogether } from './pairedRatios.ts';
 import {
@@ -57,6 +58,7 @@ const NO_BASELINE = 'no baseline';
 export async function benchmarkWebPage(browser: Browser): Promise<BenchRow[]> {
   const url = `http://127.0.0.1:${await serveSite({ port: 0, host: '127.0.0.1' })}/`;
   const starts = await startupRows(browser, url);
+  const links = await linkRows(browser, url);
   const minimal = await measureMinimalAnimation(browser, WATCH_MS.playing);
   const plain = await benchPlaying(browser, 'default', url);
   const all = await benchPlaying(browser, 'everything', url);
@@ -65,6 +67,7 @@ export async function benchmarkWebPage(browser: Browser): Promise<BenchRow[]> {
   const phases = (of: keyof MedianAndP95): string[] => animationFramePhases.map((phase) => all.phaseMs[phase][of].toFixed(1));
   return [
     ...starts,
+    ...links,
     loadRow('for comparison, an empty page with four moving dots', minimal, NO_BASELINE),
     loadRow('default view, five nodes at 1/20×', plain.playing, 'target: 20 %'),
     loadRow('all panels, five nodes at 1/20×', all.playing, 'target: 30 %'),
@@ -108,6 +111,10 @@ export async function compareWebPages(urls: readonly [string, string], rounds: n
   // Loading keeps the cores busy and is measured in wall time, so the builds take turns.
   const starts = await measureAlternately(urls, rounds, (url) => inFreshBrowser((browser) => timeSecondStart(browser, url)));
   const metrics: ComparedPageMetric[] = [{ label: 'default view: until Start responds, in wall time', unit: 'ms', pairs: starts }];
+  for (const link of measuredLinks) {
+    const pairs = await measureAlternately(urls, rounds, (url) => inFreshBrowser((browser) => timeLinkLoading(browser, url, link)));
+    metrics.push({ label: linkLabel(link.name), unit: 'ms', pairs });
+  }
   for (const [label, layout, link] of [
     ['default view', 'default', ''],
     ['all panels', 'everything', ''],
@@ -180,6 +187,18 @@ async function startupRows(browser: Browser, url: string): Promise<BenchRow[]> {
       baseline: 'target: 1.0 s',
     },
   ];
+}
+
+const linkLabel = (name: string): string => `a first visit to ${name}, with responses delayed by ${RESPONSE_DELAY_MS} ms, in wall time`;
+
+async function linkRows(browser: Browser, url: string): Promise<BenchRow[]> {
+  const rows: BenchRow[] = [];
+  for (const link of measuredLinks) {
+    const ms: number[] = [];
+    for (let i = 0; i < 5; i += 1) ms.push(await timeLinkLoading(browser, url, link));
+    rows.push({ label: linkLabel(link.name), result: `${(median(ms) / 1000).toFixed(2)} s`, baseline: NO_BASELINE });
+  }
+  return rows;
 }
 
 interface PlayingFigures extends AnimationFrameStats {
