@@ -7,6 +7,7 @@ import { ClipDialogDriver, playFailover } from '../src/cli/bench/clipDialogDrive
 import { accessibilityViolations } from './support/axe.ts';
 import { ExperimentsPageObject } from './support/experimentsPage.ts';
 import { Playground } from './support/playground.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const speed = '1/20 speed';
@@ -213,7 +214,7 @@ test.describe('a clip', { tag: '@full' }, () => {
 
     // Holding back the encoder keeps the export running until it is cancelled.
     const { promise: released, resolve: release } = Promise.withResolvers<void>();
-    await page.route('**/gifEncoder*', (route) => released.then(() => route.continue()));
+    await page.route(await scriptOfChunk('gifEncoder'), (route) => released.then(() => route.continue()));
     await clip.choose({ from: 0, to: 5, speed });
     await clip.saveButton.press('Enter');
     await expect(clip.dialog.getByRole('progressbar')).toBeVisible();

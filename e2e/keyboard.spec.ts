@@ -1,5 +1,6 @@
 /** Browser tests that operate the page with the keyboard only. */
 import { FreePlayPage } from './support/freePlayPage.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, test } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 import { helpWords } from '../src/i18n/en/helpWords.ts';
@@ -208,7 +209,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const [other = ''] = await playground.others(leader);
     await playground.select(other);
     const { promise: held, resolve: release } = Promise.withResolvers<void>();
-    await page.route('**/CommandPalette-*.js', async (route) => {
+    await page.route(await scriptOfChunk('CommandPalette'), async (route) => {
       await held;
       await route.continue();
     });

@@ -1,6 +1,7 @@
 /** Browser tests of shared links: opening one restores the run with its branches, cursor position and selection. */
 import { ClipDialogDriver } from '../src/cli/bench/clipDialogDriver.ts';
 import { FreePlayPage } from './support/freePlayPage.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, showEverything, test, type Page } from './support/test.ts';
 import { Playground } from './support/playground.ts';
 
@@ -134,16 +135,16 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('a URL hash that is set before the history module has loaded still opens', async ({ page }) => {
     const { promise: held, resolve: release } = Promise.withResolvers<void>();
-    await page.route('**/runHistory-*.js', async (route) => {
+    await page.route(await scriptOfChunk('panels'), async (route) => {
       await held;
       await route.continue();
     });
-    const playground = await Playground.open(page);
+    await page.goto('./');
+    await expect(page.getByTestId('clock')).toHaveText('0.000 s');
     await page.goto('./#scenario=first-election&at=b');
     await expect(page.getByTestId('clock')).toHaveText('0.000 s');
     release();
     await expect(page.getByTestId('clock')).toHaveText('0.289 s');
-    await playground.idle();
   });
 });
 

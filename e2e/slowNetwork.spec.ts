@@ -1,15 +1,16 @@
 /** Tests that the user's latest choice wins while an earlier one is still loading. */
 import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { Playground } from './support/playground.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Locator, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 
 /** Holds back a script. `requested` resolves when the page asks for it. */
 async function holdScript(page: Page, name: string): Promise<{ requested: Promise<unknown>; release: () => void }> {
-  const url = `**/assets/${name}-*.js`;
+  const url = await scriptOfChunk(name);
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(url, (route) => released.then(() => route.continue()));
-  return { requested: page.waitForRequest(url), release };
+  return { requested: page.waitForRequest((request) => url(new URL(request.url()))), release };
 }
 
 /** Chooses an entry of Explore whose script is held back. `finish` delivers the script, and waits until the page has dealt with it. */
@@ -42,7 +43,7 @@ const scenarioText = JSON.stringify({ version: 1, name: 'From a file', cluster: 
 
 test.describe('while a choice is loading', { tag: '@full' }, () => {
   test('the page says so, and Cancel keeps the user where they are', async ({ page }) => {
-    const { visitor, finish } = await chooseSlowly(page, /^Edit a finished Raft/, '*sandboxScript');
+    const { visitor, finish } = await chooseSlowly(page, /^Edit a finished Raft/, '_virtual_sandboxScript');
     const loading = loadingStrip(page);
     await visitor.press('Cancel', loading);
     await expect(loading).toBeHidden();
@@ -54,7 +55,7 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
 
   test('Escape cancels a choice that was made by a shortcut', async ({ page }) => {
     const visitor = await Visitor.arrive(page);
-    const { release } = await holdScript(page, '*sandboxScript');
+    const { release } = await holdScript(page, '_virtual_sandboxScript');
     await page.keyboard.press('Shift+W');
     await expect(visitor.button('Cancel', loadingStrip(page))).toBeVisible();
     await page.keyboard.press('Escape');
@@ -117,7 +118,7 @@ test.describe('while a choice is loading', { tag: '@full' }, () => {
 
   test('a code file isn’t blamed for a script that can’t be downloaded', async ({ page }) => {
     const visitor = await Visitor.arrive(page);
-    await page.route('**/assets/openEditor-*.js', (route) => route.abort());
+    await page.route(await scriptOfChunk('openEditor'), (route) => route.abort());
     await visitor.open('Explore');
     await openFile(visitor, 'raft.js', WHOLE_RAFT);
     await expect(visitor.button(/^Reload/, visitor.playground.messages)).toBeVisible();

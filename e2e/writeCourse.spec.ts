@@ -4,6 +4,7 @@
  */
 import { accessibilityViolations, accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { Playground } from './support/playground.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, test } from './support/test.ts';
 import { STUDENT_VOTE_HANDLER, EditorPageObject } from './support/editorPage.ts';
 import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
@@ -268,7 +269,7 @@ test('the task appears even if playback leaves React no idle time', { tag: '@ful
   await EditorPageObject.prepare(page);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
-  await page.route('**/TaskColumn-*.js', (route) => released.then(() => route.continue()));
+  await page.route(await scriptOfChunk('TaskColumn'), (route) => released.then(() => route.continue()));
   await page.goto('./#write=vote');
   const column = page.getByRole('region', { name: 'Task' });
   await expect(column).toHaveText('Loading…');

@@ -78,8 +78,16 @@ const groups = [
   { name: 'codeMirror', test: /@codemirror[\\/]|[\\/]codeMirror\.ts$/ },
 ];
 
-/** Short hashes and one name for all style sheets keep the entry script small, because it lists every file that may be loaded later. */
-const fileNames = { chunkFileNames: 'assets/[name]-[hash:7].js', assetFileNames: 'assets/asset-[hash:7][extname]' };
+/**
+ * The entry script lists every file that may be loaded later. To keep it small, hashes are short, and the style sheets and the chunks of
+ * shared modules all have one name. `.vite/manifest.json` tells them apart.
+ * @type {import('vite').Rollup.OutputOptions}
+ */
+const fileNames = {
+  chunkFileNames: ({ name, isDynamicEntry }) =>
+    isDynamicEntry || groups.some((group) => group.name === name) ? 'assets/[name]-[hash:7].js' : 'assets/asset-[hash:7].js',
+  assetFileNames: 'assets/asset-[hash:7][extname]',
+};
 
 /** The workers' chunks: one for each worker's static imports, and the node workers' script, which the engine worker imports too. */
 const workerSplitting = {
