@@ -1,5 +1,6 @@
 /** Tests that the page requests its files in few round trips, and reports one that fails. */
 import { fatalErrorWords } from '../src/i18n/en/failure.ts';
+import { loadScriptNames, scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 
@@ -8,10 +9,11 @@ const FIRST_SCRIPTS = /^(index|rolldown-runtime|thread|firstWords|laterWords|fra
 
 /** Holds back all other scripts until `release` is called. `requested` lists their names. */
 async function holdLaterScripts(page: Page): Promise<{ requested: string[]; release: () => void }> {
+  const nameOf = await loadScriptNames();
   const requested: string[] = [];
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/assets/*.js', async (route) => {
-    const [, name = ''] = /([^/]+?)-[\w-]{7,8}\.js$/.exec(route.request().url()) ?? [];
+    const name = nameOf(route.request().url());
     if (!FIRST_SCRIPTS.test(name)) {
       requested.push(name);
       await released;
@@ -58,5 +60,31 @@ test.describe('a view’s style sheet', { tag: '@full' }, () => {
     await page.route('**/assets/*.css', (route) => route.abort());
     await visitor.press(/^Find/);
     await expect(page.getByRole('alert')).toContainText(fatalErrorWords.missing);
+  });
+});
+
+test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {
+  const cases = [
+    { hash: '#lesson=a-write', script: 'lessonNavigation', error: fatalErrorWords.missing, region: 'Lesson' },
+    { hash: '#lesson=a-write', script: 'teachingWords', error: fatalErrorWords.missing, region: 'Lesson' },
+    { hash: '#lesson=a-write', script: 'prepareSavedRun', error: fatalErrorWords.engine, region: 'Lesson' },
+    { hash: '#scenario=figure-7', script: 'scenarioDocuments', error: fatalErrorWords.engine, region: 'Story' },
+  ];
+  for (const { hash, script, error, region } of cases) {
+    test(`is reported, and Reload opens the link: ${script}`, async ({ page }) => {
+      await page.route(await scriptOfChunk(script), (route) => route.abort());
+      await page.goto(`./${hash}`);
+      await expect(page.getByRole('alert')).toContainText(error);
+      await page.unrouteAll();
+      await page.getByRole('button', { name: 'Reload' }).click();
+      await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
+    });
+  }
+
+  test('is reported when the address is typed into an open page', async ({ page }) => {
+    const { playground } = await Visitor.arrive(page);
+    await page.route(await scriptOfChunk('lessonNavigation'), (route) => route.abort());
+    await page.goto('./#lesson=a-write');
+    await expect(playground.messages).toContainText(fatalErrorWords.missing);
   });
 });

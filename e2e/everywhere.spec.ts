@@ -22,6 +22,7 @@ import { builtInRaftLineOf, STUDENT_VOTE_HANDLER, EditorPageObject } from './sup
 import { specTestWords } from '../src/i18n/en/graderTestTitles.ts';
 import { writeRaftCourseWords } from '../src/i18n/en/writeRaftWords.ts';
 import { editorWords } from '../src/i18n/en/editorWords.ts';
+import { fatalErrorWords } from '../src/i18n/en/failure.ts';
 import { deploySite } from './support/deployedSite.ts';
 
 test.use({ everything: true });
@@ -379,6 +380,28 @@ test('homework is handed in, and its panel stays in place', { tag: '@full' }, as
     return Math.max(...Array.from(element.querySelectorAll('div'), ({ scrollLeft }) => scrollLeft));
   });
   expect(scrolled).toBe(0);
+});
+
+test.describe('after a script has failed to download', { tag: '@full' }, () => {
+  test.use({ everything: false });
+
+  // WebKit would remember the failure if the script had been preloaded.
+  test('loading the page again starts it, and opens the lesson', async ({ page }) => {
+    const site = await deploySite('/', '127.0.0.1');
+    try {
+      site.hideScripts(['rolldown-runtime', 'thread', 'firstWords']);
+      await page.goto(`${site.url}?first#lesson=a-write`);
+      await expect(page.getByText('The page’s scripts could not be loaded')).toBeVisible();
+      site.hideScripts(['objectModel']);
+      await page.goto(`${site.url}?second#lesson=a-write`);
+      await expect(page.getByText(fatalErrorWords.missing).first()).toBeVisible();
+      site.hideScripts([]);
+      await page.goto(`${site.url}?third#lesson=a-write`);
+      await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+    } finally {
+      await site.close();
+    }
+  });
 });
 
 test.describe('with a service worker', { tag: '@full' }, () => {

@@ -2,11 +2,12 @@
  * Entry point and composition root of the web page. It creates the `Page`, loads the translated texts and renders the app, or
  * else the embedded view or the presenter's notes if the URL asks for one of them.
  */
-import { createRoot } from 'react-dom/client';
+import { createRoot, type Root } from 'react-dom/client';
 import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
 import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
-import { createPageWithRun } from './session/page/browserPage.ts';
+import { createBrowserPage, startInitialRun } from './session/page/browserPage.ts';
+import { isChunkLoadError } from './session/page/chunkLoadError.ts';
 import type { PageController } from './session/contract/page.ts';
 import { animationFrameLoop } from './session/page/animationFrameLoop.ts';
 import { App } from './ui/app/App.tsx';
@@ -48,6 +49,13 @@ async function openFromUrl(page: PageController): Promise<boolean> {
   return hash.length > 1 && (await import('./ui/app/routes/routes.ts')).openInitialUrlHash(page, hash);
 }
 
+/** Replaces the page with an error, for example if a script can't be downloaded or the browser forbids module workers. */
+function showStartError(root: Root, error: unknown): void {
+  const message = error instanceof Error ? error.message : String(error);
+  const texts = isChunkLoadError(error) ? { sentence: fatalErrorWords.missing, details: message } : { sentence: message, details: null };
+  root.render(<ErrorPanel what={fatalErrorWords.noStart} {...texts} words={fatalErrorWords} />);
+}
+
 /**
  * Starts the app. This is a function because a module with top-level `await` can't share a chunk with the modules that it imports
  * lazily.
@@ -60,14 +68,16 @@ async function start(container: HTMLElement): Promise<void> {
     const notes = new URLSearchParams(location.search).get('notes');
     if (notes !== null) return await (await import('./ui/features/notes/NotesPage.tsx')).startSpeakerNotes(root, notes);
     // Create the page first, so that its workers start while the texts are loading.
+    const page = createBrowserPage();
     // After a reload, the saved run with the user's changes takes precedence over the URL.
-    const page = createPageWithRun(initialHistoryEntry === null ? [openFromUrl, openLastRun] : [openLastRun, openFromUrl]);
+    const opening = startInitialRun(page, initialHistoryEntry === null ? [openFromUrl, openLastRun] : [openLastRun, openFromUrl]);
     exposeDriver(page);
-    const [words] = await Promise.all([loadWords('first'), preloadFirstScreen()]);
+    const downloads = Promise.all([loadWords('first'), preloadFirstScreen()]);
+    // Render as soon as the downloads have arrived, unless opening has failed by then.
+    const [words] = await Promise.race([downloads, opening.then(() => downloads)]);
     root.render(<App page={page} words={words} />);
+    await opening;
   } catch (error) {
-    // Reached, for example, in a browser that lacks or forbids module workers.
-    const sentence = error instanceof Error ? error.message : String(error);
-    root.render(<ErrorPanel what={fatalErrorWords.noStart} sentence={sentence} details={null} words={fatalErrorWords} />);
+    showStartError(root, error);
   }
 }

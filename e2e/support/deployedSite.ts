@@ -10,6 +10,7 @@ import { extname, join } from 'node:path';
 import { contentPolicy } from '../../tools/contentPolicy.mjs';
 import { addServiceWorker } from '../../tools/sitePlugins.mjs';
 import { builtSite } from '../../tools/site.mjs';
+import { loadScriptNames } from './scriptNames.ts';
 
 const CONTENT_TYPES: Record<string, string> = {
   '.html': 'text/html',
@@ -37,6 +38,8 @@ export interface DeployedSite {
   allowCachingOnLoopback(): Promise<void>;
   /** Serves `text` for `path`, without a content security policy. Null restores the real file. */
   overrideFile(path: string, text: string | null): void;
+  /** Answers 404 for the scripts of these chunks, and serves all others. */
+  hideScripts(names: readonly string[]): void;
   close(): Promise<void>;
 }
 
@@ -45,9 +48,11 @@ export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<
   let folder = await builtSite();
   let renewed: string | null = null;
   const overrides = new Map<string, string | null>();
+  const nameOf = await loadScriptNames();
+  let hidden: readonly string[] = [];
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
-    const asked = pathname.startsWith(under) ? pathname.slice(under.length) || 'index' : 'missing';
+    const asked = pathname.startsWith(under) && !hidden.includes(nameOf(pathname)) ? pathname.slice(under.length) || 'index' : 'missing';
     if (asked.endsWith('.html')) {
       response.writeHead(307, { location: under + asked.slice(0, -'.html'.length) }).end();
       return;
@@ -88,6 +93,7 @@ export async function deploySite(under: string, host = NON_LOCAL_HOST): Promise<
       await disableLoopbackCheck(join(folder, 'serviceWorker.js'));
     },
     overrideFile: (path, text) => overrides.set(path, text),
+    hideScripts: (names) => void (hidden = names),
     close: async () => {
       server.closeAllConnections();
       server.close();

@@ -24,18 +24,11 @@ export function createBrowserPage(): PageController {
   });
 }
 
-/**
- * Creates the app's `PageController` and opens its initial run, taken from the first of `sources` that has one. Autosave starts
- * once that run is open.
- */
-export function createPageWithRun(sources: readonly InitialRunSource[]): PageController {
-  const page = createBrowserPage();
-  void openInitialRun(page, sources).then(async () => {
-    // Start autosaving when the browser is idle, so that it doesn't delay the first paint.
-    await whenBrowserIdle(MAX_SCRIPT_DEFERRAL_MS);
-    (await import('./storage/autosave.ts')).getAutosaver(page);
-  });
-  return page;
+/** Opens the page's initial run, as `openInitialRun` does, and then starts autosaving. */
+export async function startInitialRun(page: PageController, sources: readonly InitialRunSource[]): Promise<void> {
+  await openInitialRun(page, sources);
+  // Wait until the browser is idle, so that autosaving doesn't delay the first paint.
+  void whenBrowserIdle(MAX_SCRIPT_DEFERRAL_MS).then(async () => (await import('./storage/autosave.ts')).getAutosaver(page));
 }
 
 /**

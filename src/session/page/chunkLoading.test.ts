@@ -1,6 +1,7 @@
 import { Window } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { isChunkLoadError, loadChunk } from './chunkLoading.ts';
+import { isChunkLoadError } from './chunkLoadError.ts';
+import { loadChunk } from './chunkLoading.ts';
 
 const IMPORTER = 'https://site.test/assets/index.js';
 

@@ -1,12 +1,7 @@
 // Downloads the parts of the page that are loaded on demand. The build routes every `import()` through `loadChunk`: see
 // tools/chunkLoading.mjs.
 
-/** The `name` given to errors from a lazily loaded chunk that couldn't be fetched. */
-const CHUNK_ERROR_NAME = 'MissingPart';
-
-export function isChunkLoadError(error: unknown): boolean {
-  return error instanceof Error && error.name === CHUNK_ERROR_NAME;
-}
+import { CHUNK_ERROR_NAME } from './chunkLoadError.ts';
 
 /**
  * Imports a chunk, and requests the scripts and style sheets that it needs at the same time. The browser alone would discover

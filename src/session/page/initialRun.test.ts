@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { threeNodeSetup } from '../engine/page.testkit.ts';
 import type { PageController } from '../contract/page.ts';
+import { loadChunk } from './chunkLoading.ts';
 import { createPlaygroundPage } from './playgroundPage.ts';
 import { FakeBrowser } from './fakeBrowser.testkit.ts';
 import { firstVisitSetup, openInitialRun, type InitialRunSource } from './initialRun.ts';
@@ -38,4 +39,29 @@ it('falls back to the first-visit run if a source fails, and keeps its notice', 
   await openInitialRun(page, [broken]);
   expect(opened()).toEqual(firstVisitSetup);
   expect(page.store.getState().notices.map(({ message }) => message)).toEqual(['The link ends in the middle.']);
+});
+
+const failedDownload = () => loadChunk<boolean>(() => Promise.reject(new TypeError('Failed to fetch')));
+
+it('opens no other run in place of one whose script can’t be downloaded', async () => {
+  await expect(openInitialRun(page, [failedDownload, run])).rejects.toThrow('Failed to fetch');
+  expect(page.store.getState().phase).toBe('boot');
+});
+
+it('keeps a run that had opened before a download failed', async () => {
+  await openInitialRun(page, [(to) => run(to).then(failedDownload)]);
+  expect(opened()).toEqual(threeNodeSetup);
+});
+
+it.each([
+  { notice: null, phase: 'failed' },
+  { notice: 'The run can’t be opened.', phase: 'ready' },
+])('ends up $phase if a source stops the engine and leaves the notice $notice', async ({ notice, phase }) => {
+  const stopsEngine: InitialRunSource = (to) => {
+    to.store.setState({ phase: 'failed', failure: 'Failed to fetch' });
+    if (notice !== null) to.notify('bad', notice);
+    return Promise.resolve(false);
+  };
+  await openInitialRun(page, [stopsEngine]);
+  expect(page.store.getState().phase).toBe(phase);
 });

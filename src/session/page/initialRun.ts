@@ -4,6 +4,7 @@ import { emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { PageController } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
+import { isChunkLoadError } from './chunkLoadError.ts';
 
 /**
  * A possible source of the page's initial run, such as the URL. It opens its run and resolves to true. It resolves to false if it
@@ -12,15 +13,22 @@ import { emptyFrame } from '../contract/pageState.ts';
  */
 export type InitialRunSource = (page: PageController) => Promise<boolean>;
 
-/** Opens the page's initial run from the first of `sources` that has one, falling back to the run for first visits. */
+/**
+ * Opens the page's initial run from the first of `sources` that has one, falling back to the run for first visits.
+ * @throws if a source's script can't be downloaded. A reload then tries that source again, whereas another run would replace it.
+ */
 export async function openInitialRun(page: PageController, sources: readonly InitialRunSource[]): Promise<void> {
   for (const source of sources) {
-    // Ignore errors from a source: the page must end up with some run.
-    const isOpen = await source(page).catch(() => false);
+    const isOpen = await source(page).catch((error: unknown) => {
+      if (isChunkLoadError(error) && page.store.getState().phase !== 'ready') throw error;
+      return false;
+    });
     // Go by the page's state too: the run's user code may have failed to start, or the user may have opened something else while
     // it was waiting for consent.
-    const { phase, pending } = page.store.getState();
-    if (phase === 'ready' || (isOpen && (phase === 'failed' || pending > 0))) return;
+    const { phase, pending, notices } = page.store.getState();
+    if (phase === 'ready' || (isOpen && pending > 0)) return;
+    // Another run would hide the engine's error, so it may open only if a notice has reported that.
+    if (phase === 'failed' && (isOpen || notices.length === 0)) return;
   }
   await page.newRun(firstVisitSetup);
 }

@@ -22,16 +22,23 @@ export function pageLanguage(): ReturnType<typeof pickLanguage> {
 
 const fetched = new Map<CatalogueChunkName, Promise<unknown>>();
 
-/** Loads one catalogue of UI texts. The result is cached, and a failed load is retried on the next call. */
+/** The loads that a component has waited for. They aren't retried, or the component would wait for ever instead of showing the error. */
+const rendered = new WeakSet<Promise<unknown>>();
+
+function useLoaded<T>(loading: Promise<T>): T {
+  rendered.add(loading);
+  return use(loading);
+}
+
+/** Loads one catalogue of UI texts. The result is cached. A failed load is retried on the next call, unless a component has waited for it. */
 export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<CatalogueChunkWords<Part>> {
-  let loading = fetched.get(part);
-  if (loading === undefined) {
-    loading = pageLanguage()
+  const loading =
+    fetched.get(part) ??
+    pageLanguage()
       .load()
       .then<unknown>((language) => language[part]());
-    fetched.set(part, loading);
-    loading.catch(() => fetched.delete(part));
-  }
+  if (!fetched.has(part)) loading.catch(() => rendered.has(loading) || fetched.delete(part));
+  fetched.set(part, loading);
   return loading as Promise<CatalogueChunkWords<Part>>;
 }
 
@@ -51,20 +58,22 @@ export async function loadTranslation(): Promise<void> {
  */
 export const translateToPageLanguage = (english: string): string => translation(english) ?? english;
 
-/**
- * Returns the UI texts for dialogs and other components that open on demand. Like the hooks below, it suspends until those texts
- * have loaded.
- */
-export const useLazyDialogWords = () => use(loadWords('asked'));
-export const useNarrationWords = () => use(loadWords('narration'));
-export const useNoticeWords = () => use(loadWords('notices'));
-export const useLessonWords = () => use(loadWords('teaching')).lesson;
-export const usePresenterWords = () => use(loadWords('teaching')).presenter;
-export const useHomeworkWords = () => use(loadWords('teaching')).homework;
-export const useImportedLogWords = () => use(loadWords('foreign'));
-export const useExperimentWords = () => use(loadWords('numbers'));
-export const useEditorWords = () => use(loadWords('editor'));
-export const useWriteRaftWords = () => use(loadWords('write'));
+/** Returns one catalogue of UI texts. It suspends until they have loaded, and throws if that fails. */
+export function useCatalogue<Part extends CatalogueChunkName>(part: Part): CatalogueChunkWords<Part> {
+  return useLoaded(loadWords(part));
+}
+
+/** Returns the UI texts for dialogs and other components that open on demand. */
+export const useLazyDialogWords = () => useCatalogue('asked');
+export const useNarrationWords = () => useCatalogue('narration');
+export const useNoticeWords = () => useCatalogue('notices');
+export const useLessonWords = () => useCatalogue('teaching').lesson;
+export const usePresenterWords = () => useCatalogue('teaching').presenter;
+export const useHomeworkWords = () => useCatalogue('teaching').homework;
+export const useImportedLogWords = () => useCatalogue('foreign');
+export const useExperimentWords = () => useCatalogue('numbers');
+export const useEditorWords = () => useCatalogue('editor');
+export const useWriteRaftWords = () => useCatalogue('write');
 
 /** Provides the initial message catalogue to every component. */
 const WordsContext = createContext<FirstRenderWords | null>(null);
@@ -85,17 +94,17 @@ export function useWords(): FirstRenderWords {
  * only lazily loaded components may call it.
  */
 export function useAllWords(): CoreUiWords {
-  return use(loadAllWords(useWords()));
+  return useLoaded(loadAllWords(useWords()));
 }
 
 /** Like `useAllWords`, and adds the texts of the inspector and of *Why?*. */
 export function useInspectionWords(): InspectionWords {
-  return use(loadInspectionWords(useWords()));
+  return useLoaded(loadInspectionWords(useWords()));
 }
 
 /** Like `useAllWords`, and adds the texts of the library of runs. */
 export function useLibraryWords(): ScenarioLibraryWords {
-  return use(loadLibraryWords(useWords()));
+  return useLoaded(loadLibraryWords(useWords()));
 }
 
 export const loadAllWords = memoizeLoad(async (first): Promise<CoreUiWords> => ({ ...first, ...(await loadWords('later')) }));
@@ -107,13 +116,13 @@ async function loadAllWordsWith<Part extends 'inspection' | 'library'>(first: Fi
   return Object.assign({}, general, added);
 }
 
-/** Memoises `load` for each catalogue. A failed load is retried on the next call. */
+/** Memoises `load` for each catalogue. A failed load is retried as in `loadWords`. */
 function memoizeLoad<T>(load: (first: FirstRenderWords) => Promise<T>): (first: FirstRenderWords) => Promise<T> {
   const known = new WeakMap<FirstRenderWords, Promise<T>>();
   return (first) => {
     const loading = known.get(first) ?? load(first);
     known.set(first, loading);
-    loading.catch(() => known.delete(first));
+    loading.catch(() => rendered.has(loading) || known.delete(first));
     return loading;
   };
 }

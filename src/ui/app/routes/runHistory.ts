@@ -234,13 +234,13 @@ export class BrowserHistorySync {
       shows !== 'foreign' ||
       (await import('../../state/importedLogs/importLogFiles.ts')
         .then(({ restoreImportedLogs }) => restoreImportedLogs(this.#page))
-        .catch(() => false));
+        .catch(reportFailure));
     if (isCurrent()) screenStore.setState(isThere ? shows : 'run');
   }
 
   async #changeRun(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
     this.#cacheCurrentRun();
-    return this.#open(entry, hash, isCurrent).catch(() => false);
+    return this.#open(entry, hash, isCurrent).catch(reportFailure);
   }
 
   async #open(entry: BrowserHistoryEntry | null, hash: string, isCurrent: () => boolean): Promise<boolean> {
@@ -258,6 +258,12 @@ export class BrowserHistorySync {
     else this.#page.notify('bad', (await loadWords('asked')).share.notOpened(failure));
     return failure === null;
   }
+}
+
+/** Tells the user about an error, such as a failed download, and returns false. */
+function reportFailure(error: unknown): false {
+  reportError(error);
+  return false;
 }
 
 /** Returns false for a run that its address restores: an unchanged story or lesson, or a run of the editor's code. */

@@ -3,7 +3,6 @@
  * its origin, and buttons to play, compare and export it.
  */
 import { Play } from 'lucide-react';
-import { use } from 'react';
 import { findKnownBug } from '../../../bugs/zoo.ts';
 import type { CounterexampleKeyEvent, FuzzCounterexample } from '../../../fuzzer/fuzzTypes.ts';
 import { counterexampleToPlaywrightTest, counterexampleToScenarioJson } from '../../../session/driving/counterexampleExport.ts';
@@ -13,14 +12,14 @@ import type { MenuAction } from '../../components/menuEntry.ts';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { TextMenu } from '../../components/Controls.tsx';
 import { downloadScenario, scenarioFileName, copyToClipboard } from '../../state/files.ts';
-import { loadWords } from '../../state/language.tsx';
+import { useCatalogue } from '../../state/language.tsx';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { showStage } from '../../state/frameParts.ts';
 import { fuzzStore, showCounterexample, replayWithCorrectRules, useFuzzStore } from './fuzzStore.ts';
 import styles from './CounterexampleParts.module.css';
 import { bugsInRun } from '../../../trace/run.ts';
 
-export const useFuzzerUiTexts = () => use(loadWords('hunt'));
+export const useFuzzerUiTexts = () => useCatalogue('hunt');
 
 /**
  * The numbered badge of one of the few events that explain a counterexample. The side panel, the code editor and the timeline all

@@ -1,13 +1,13 @@
 // The hooks through which the recorder's views read the recording and their texts.
 
-import { use, useMemo } from 'react';
+import { useMemo } from 'react';
 import type { RecordingResults } from '../../../session/contract/recording.ts';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import { loadWords } from '../language.tsx';
+import { useCatalogue } from '../language.tsx';
 import { useClusterState } from '../PageProvider.tsx';
 import { parseRecording } from './recording.ts';
 
-export const useRecorderWords = () => use(loadWords('recorder'));
+export const useRecorderWords = () => useCatalogue('recorder');
 
 /** The views can render once more after another run has replaced the recording. */
 const noRecording = {

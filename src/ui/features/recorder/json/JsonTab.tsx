@@ -1,7 +1,7 @@
 // Edits the scenario as JSON. A valid text becomes the scenario. An invalid one stays a draft, with its error in place.
 
 import { EditorView } from '@codemirror/view';
-import { use, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { decodeScenario } from '../../../../scenarios/decode/decode.ts';
 import { ScenarioError } from '../../../../scenarios/decode/reader.ts';
 import { formatScenarioJson } from '../../../../scenarios/export/export.ts';
@@ -10,7 +10,7 @@ import type { ScenarioDocument } from '../../../../trace/scenario.ts';
 import { Button } from '../../../components/Button.tsx';
 import editorStyles from '../../../components/CodeEditor.module.css';
 import { computeMinimalTextEdit } from '../../../components/codeMirror.ts';
-import { loadWords } from '../../../state/language.tsx';
+import { useCatalogue } from '../../../state/language.tsx';
 import { parseRecording } from '../../../state/recorder/recording.ts';
 import { createJsonExtensions, type JsonEditorError, showErrorEffect } from './jsonEditorSetup.ts';
 import { locateError } from './jsonPositions.ts';
@@ -29,7 +29,7 @@ interface JsonTabProps {
 }
 
 export function JsonTab({ scenario, onChange }: JsonTabProps) {
-  const words = use(loadWords('recorderTools')).json;
+  const words = useCatalogue('recorderTools').json;
   const current = useMemo(() => formatScenarioJson(scenario), [scenario]);
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);

@@ -1,14 +1,14 @@
 // Shows the scenario as a Playwright test: in full, with the commands that run it, or only the lines of one step.
 
 import { Download } from 'lucide-react';
-import { use, useMemo, useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import { scenarioToPlaywrightTest, stepToPlaywrightLines } from '../../../../session/driving/playwrightExport.ts';
 import { hasRefusedStep } from '../../../../session/facts/recorder/recordingFacts.ts';
 import type { ScenarioDocument } from '../../../../trace/scenario.ts';
 import { Button } from '../../../components/Button.tsx';
 import { CopyButton } from '../../../components/CopyableLinkField.tsx';
 import { downloadTextFile, runFileName } from '../../../state/files.ts';
-import { loadWords } from '../../../state/language.tsx';
+import { useCatalogue } from '../../../state/language.tsx';
 import { useRecorderWords, useRecording } from '../../../state/recorder/useRecording.ts';
 import styles from './PlaywrightTab.module.css';
 
@@ -25,7 +25,7 @@ export function useGeneratedTest() {
 }
 
 export function PlaywrightTab() {
-  const words = use(loadWords('recorderTools')).playwright;
+  const words = useCatalogue('recorderTools').playwright;
   const { source, download } = useGeneratedTest();
   // Only the package's own server adds this element (cli/site/siteServer.ts).
   const packCommand = document.querySelector<HTMLMetaElement>('meta[name=pack-command]')?.content;
@@ -77,7 +77,7 @@ function useSelectableBlock() {
 }
 
 export function PlaywrightStepLines({ scenario, index }: { scenario: ScenarioDocument; index: number }) {
-  const title = use(loadWords('recorderTools')).playwright.step(index + 1);
+  const title = useCatalogue('recorderTools').playwright.step(index + 1);
   const lines = useMemo(() => stepToPlaywrightLines(scenario, index), [scenario, index]);
   if (lines.length === 0) return null;
   return (

@@ -1,10 +1,9 @@
 // The button that runs the scenario with many seeds in a worker, with its progress and its result.
 
-import { use } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../components/Button.tsx';
 import { LiveAnnouncement } from '../../../components/RichTextView.tsx';
-import { loadWords } from '../../../state/language.tsx';
+import { useCatalogue } from '../../../state/language.tsx';
 import { usePage } from '../../../state/PageProvider.tsx';
 import { applySuggestedWaits, SEED_COUNT, seedSweepStore, startSeedSweep } from '../../../state/recorder/seedSweepStore.ts';
 import { useRecording } from '../../../state/recorder/useRecording.ts';
@@ -12,7 +11,7 @@ import styles from './TrySeeds.module.css';
 
 export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void }) {
   const page = usePage();
-  const words = use(loadWords('recorderTools')).seeds;
+  const words = useCatalogue('recorderTools').seeds;
   const isManual = useRecording().scenario.network?.mode === 'manual';
   const { job, status, result, waits } = useStore(seedSweepStore);
   const failsWithOwnSeed = useRecording().results.steps.some(({ problem }) => problem !== null);
