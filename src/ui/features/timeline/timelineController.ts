@@ -10,6 +10,7 @@
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import { timelineTooltipFacts, type TimelineTooltipFacts } from '../../../session/facts/timeline/timelineDescriptions.ts';
 import { animationFrameLoop, oncePerFrame } from '../../../session/page/animationFrameLoop.ts';
+import { FRAME_INTERVAL_MS } from '../../../session/page/framePacing.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import {
   timelineAxisOf,
@@ -173,7 +174,7 @@ export class TimelineController {
     const { clock, store } = this.#page;
     this.#unsubscribers.push(
       clock.subscribe(
-        () => this.#draw(null),
+        () => (store.getState().playing ? this.#drawInNextFrame() : this.#draw(null)),
         () => this.#view?.k,
       ),
       store.subscribe((state, before) => {
@@ -203,6 +204,14 @@ export class TimelineController {
       if (!signal.aborted) this.#draw(null);
     });
     this.#el.handle.addEventListener('keydown', (event) => this.#key(event), { signal });
+  }
+
+  /**
+   * Slow views all get the clock's tick in the same frame. Laying out their texts and painting the timeline each take about a
+   * millisecond, so the timeline goes one frame later, with that frame's time.
+   */
+  #drawInNextFrame(): void {
+    animationFrameLoop.onFrame('move', () => this.#stop.signal.aborted || this.#draw(null), FRAME_INTERVAL_MS.slow);
   }
 
   #limits(): [number, number] {
