@@ -61,6 +61,7 @@ async function workloadRow(workload: Workload, folder: string, { commit, rounds,
 /** Formats the medians of both sides and their ratio. Each pair holds one round's cost in the working tree and in the other commit. */
 function comparisonRow(label: string, unit: string, pairs: readonly (readonly [number, number])[]): BenchRow {
   const estimate = estimateMedianRatio(pairs.map(([here, there]) => here / there));
-  const typical = (side: 0 | 1): string => `${median(pairs.map((pair) => pair[side])).toPrecision(3)} ${unit}`;
+  const format = new Intl.NumberFormat('en', { minimumSignificantDigits: 3, maximumSignificantDigits: 3 });
+  const typical = (side: 0 | 1): string => `${format.format(median(pairs.map((pair) => pair[side])))} ${unit}`;
   return { label, result: typical(0), baseline: `${typical(1)}: ${formatRatioEstimate(estimate)}, ${VERDICTS[estimate.verdict]}` };
 }
