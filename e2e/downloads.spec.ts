@@ -65,16 +65,16 @@ test.describe('a view’s style sheet', { tag: '@full' }, () => {
 
 test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {
   const cases = [
-    { hash: '#lesson=a-write', script: 'lessonNavigation', error: fatalErrorWords.missing, region: 'Lesson' },
-    { hash: '#lesson=a-write', script: 'teachingWords', error: fatalErrorWords.missing, region: 'Lesson' },
-    { hash: '#lesson=a-write', script: 'prepareSavedRun', error: fatalErrorWords.engine, region: 'Lesson' },
-    { hash: '#scenario=figure-7', script: 'scenarioDocuments', error: fatalErrorWords.engine, region: 'Story' },
+    { hash: '#lesson=a-write', script: 'lessonNavigation', region: 'Lesson' },
+    { hash: '#lesson=a-write', script: 'teachingWords', region: 'Lesson' },
+    { hash: '#lesson=a-write', script: 'prepareSavedRun', region: 'Lesson' },
+    { hash: '#scenario=figure-7', script: 'scenarioDocuments', region: 'Story' },
   ];
-  for (const { hash, script, error, region } of cases) {
+  for (const { hash, script, region } of cases) {
     test(`is reported, and Reload opens the link: ${script}`, async ({ page }) => {
       await page.route(await scriptOfChunk(script), (route) => route.abort());
       await page.goto(`./${hash}`);
-      await expect(page.getByRole('alert')).toContainText(error);
+      await expect(page.getByRole('alert')).toContainText(fatalErrorWords.missing);
       await page.unrouteAll();
       await page.getByRole('button', { name: 'Reload' }).click();
       await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
@@ -86,5 +86,35 @@ test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {
     await page.route(await scriptOfChunk('lessonNavigation'), (route) => route.abort());
     await page.goto('./#lesson=a-write');
     await expect(playground.messages).toContainText(fatalErrorWords.missing);
+  });
+});
+
+test('a failed style sheet of the first screen is reported', { tag: '@full' }, async ({ page }) => {
+  await page.route('**/assets/*.css', (route) => route.abort());
+  await page.goto('./');
+  await expect(page.getByRole('alert')).toContainText(`${fatalErrorWords.noStart}.${fatalErrorWords.missing}`);
+});
+
+test.describe('while a download is stalled', { tag: '@full' }, () => {
+  test('the page says that it is loading, before its script has arrived', async ({ page }) => {
+    await page.route(await scriptOfChunk('index'), () => undefined);
+    await page.goto('./', { waitUntil: 'commit' });
+    await expect(page.getByText('Loading…')).toBeVisible();
+  });
+
+  test('an embed says that it is loading', async ({ page }) => {
+    await page.route(await scriptOfChunk('library'), () => undefined);
+    await page.goto('./?embed=1#scenario=figure-7');
+    await expect(page.getByRole('main')).toHaveText('Loading…');
+  });
+
+  test('a link suggests a reload after a while', async ({ page }) => {
+    await page.clock.install();
+    await page.route(await scriptOfChunk('lessonNavigation'), () => undefined);
+    await page.goto('./#lesson=a-write');
+    await expect(async () => {
+      await page.clock.fastForward(20_000);
+      expect(await page.getByRole('main').innerText()).toContain('reload the page');
+    }).toPass();
   });
 });

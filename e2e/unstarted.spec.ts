@@ -107,6 +107,6 @@ test('on a server without the sandbox’s file, the page says so and plays runs 
   await page.route('**/sandbox.html', (route) => route.fulfill({ status: 404 }));
   await page.goto('./#write');
   const { messages, cluster } = new Playground(page);
-  await expect(messages).toContainText('sandbox.html is missing');
+  await expect(messages).toContainText('sandbox.html couldn’t be downloaded');
   expect(await cluster.leader()).toMatch(/^S\d$/);
 });

@@ -7,7 +7,7 @@ import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
 import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createBrowserPage, startInitialRun } from './session/page/browserPage.ts';
-import { isChunkLoadError } from './session/page/chunkLoadError.ts';
+import { CHUNK_ERROR_NAME, isChunkLoadError } from './session/page/chunkLoadError.ts';
 import type { PageController } from './session/contract/page.ts';
 import { animationFrameLoop } from './session/page/animationFrameLoop.ts';
 import { App } from './ui/app/App.tsx';
@@ -49,6 +49,12 @@ async function openFromUrl(page: PageController): Promise<boolean> {
   return hash.length > 1 && (await import('./ui/app/routes/routes.ts')).openInitialUrlHash(page, hash);
 }
 
+/** Throws if index.html has seen a style sheet fail, without which the page is unusable. */
+function checkStyleSheets(): void {
+  const failed = document.querySelector<HTMLLinkElement>('link[rel=stylesheet][data-failed]');
+  if (failed !== null) throw Object.assign(new Error(failed.href), { name: CHUNK_ERROR_NAME });
+}
+
 /** Replaces the page with an error, for example if a script can't be downloaded or the browser forbids module workers. */
 function showStartError(root: Root, error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
@@ -63,6 +69,7 @@ function showStartError(root: Root, error: unknown): void {
 async function start(container: HTMLElement): Promise<void> {
   const root = createRoot(container);
   try {
+    checkStyleSheets();
     await loadTranslation();
     if (isEmbedded) return await (await import('./ui/app/embed/startEmbed.tsx')).startEmbed(root);
     const notes = new URLSearchParams(location.search).get('notes');

@@ -17,7 +17,7 @@ export const appWords = {
   name,
   documentTitle: formatDocumentTitle,
   logsTitle: `Log files · ${name}`,
-  starting: 'Starting the cluster: one worker per node.',
+  stillLoading: 'Still loading. Your connection may be slow. If nothing appears, reload the page.',
   drop: 'Drop a scenario, a picture of a run, or the logs of a real cluster.',
   why: 'Why',
   /** The link from an embedded run to the full page. */

@@ -116,7 +116,8 @@ const launchInFrame: SandboxWorkerLauncher = (role, port, failed) => {
   Promise.all([import('virtual:sandboxScript'), loaded])
     .then(([{ sandboxScript: script }]) => {
       const inner = frame.contentDocument?.querySelector<HTMLIFrameElement>('iframe[sandbox="allow-scripts"]')?.contentWindow;
-      if (inner === null || inner === undefined) throw new Error('sandbox.html is missing, or the server forbids showing it in a frame');
+      if (inner === null || inner === undefined)
+        throw new Error('sandbox.html couldn’t be downloaded, or the server forbids showing it in a frame');
       // The target origin has to be '*', because the sandboxed frame has no origin.
       inner.postMessage({ script, role }, '*', [port, deaths.port2]);
     })

@@ -2,13 +2,14 @@
  * The root component. It provides the language and the `Page` object to the React tree, and keeps the document's theme and title
  * up to date. It shows a skeleton while the simulation worker starts, or an error if that fails.
  */
-import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { PageController } from '../../session/contract/page.ts';
 import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { animationFrameLoop } from '../../session/page/animationFrameLoop.ts';
+import { describesFailedImport } from '../../session/page/chunkLoadError.ts';
 import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
@@ -22,9 +23,17 @@ import { Shell } from './Shell.tsx';
 import styles from './App.module.css';
 import { useTheme } from './useTheme.ts';
 
+/** A download may stall without an error, so after this time the page suggests a reload. */
+const SLOW_START_MS = 20_000;
+
 /** Shows the outline of the layout while the workers start, usually for about 100 ms. Its text appears only if starting takes longer. */
 function BootSkeleton() {
   const { app: words } = useWords();
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), SLOW_START_MS);
+    return () => clearTimeout(timer);
+  }, []);
   // The first screen has no dividing lines, so its skeleton has none either.
   const bare = useLayoutState(({ everything }) => !everything);
   return (
@@ -32,7 +41,7 @@ function BootSkeleton() {
       <h1 className="spoken">{words.name}</h1>
       <div className={styles.top} />
       <div className={styles.middle}>
-        <p className={styles.late}>{words.starting}</p>
+        <p className={styles.late}>{isSlow ? words.stillLoading : words.loading}</p>
       </div>
       <div className={styles.bottom} />
     </main>
@@ -111,6 +120,8 @@ function AppContent({ children }: { children: ReactNode }) {
   const types = useClusterState(({ story }) => story?.task?.forbidden);
   const forbidden = useMemo(() => (types === undefined ? null : { types, reason: ui.forbiddenByTask }), [types, ui]);
   if (phase === 'failed') {
+    if (describesFailedImport(failure ?? ''))
+      return <ErrorPanel what={words.noStart} sentence={words.missing} details={failure} words={words} />;
     const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, MAX_ERROR_LENGTH);
     return <ErrorPanel what={words.engine} sentence={sentence} details={failure} words={words} />;
   }

@@ -158,9 +158,16 @@ interface EmbedProps {
 
 /** Renders the embedded run: a caption, the requested panels and one row of controls. */
 export function Embed({ opening, panels }: EmbedProps) {
+  const { loading } = useWords().app;
   return (
     <div className={styles.page} data-embed>
-      <RetryingSuspense fallback={<main aria-busy="true" />}>
+      <RetryingSuspense
+        fallback={
+          <main aria-busy="true" className={styles.loading}>
+            {loading}
+          </main>
+        }
+      >
         <EmbedContent opening={opening} panels={panels} />
       </RetryingSuspense>
       <LazyBoundary>
