@@ -96,10 +96,12 @@ test('a failed style sheet of the first screen is reported', { tag: '@full' }, a
 });
 
 test.describe('while a download is stalled', { tag: '@full' }, () => {
-  test('the page says that it is loading, before its script has arrived', async ({ page }) => {
+  test('the page says that it is loading, in the system’s theme, before its script has arrived', async ({ page }) => {
+    await page.emulateMedia({ colorScheme: 'dark' });
     await page.route(await scriptOfChunk('index'), () => undefined);
     await page.goto('./', { waitUntil: 'commit' });
     await expect(page.getByText('Loading…')).toBeVisible();
+    await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(20, 21, 23)');
   });
 
   test('an embed says that it is loading', async ({ page }) => {
