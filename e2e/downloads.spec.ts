@@ -1,5 +1,10 @@
 /** Tests that the page requests its files in few round trips, and reports one that fails. */
 import { fatalErrorWords } from '../src/i18n/en/failure.ts';
+import { buildSingleBranchFields } from '../src/session/contract/singleBranch.ts';
+import { writeRunLink } from '../src/session/links/link.ts';
+import { firstVisitSetup } from '../src/session/page/initialRun.ts';
+import { RUN_VERSION } from '../src/trace/run.ts';
+import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { loadScriptNames, scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
@@ -119,4 +124,16 @@ test.describe('while a download is stalled', { tag: '@full' }, () => {
       expect(await page.getByRole('main').innerText()).toContain('reload the page');
     }).toPass();
   });
+});
+
+test('a link with code doesn’t blame the connection while it waits for consent', { tag: '@full' }, async ({ page }) => {
+  const setup = { ...firstVisitSetup, cluster: { ...firstVisitSetup.cluster, code: { text: `${WHOLE_RAFT}// changed` } } };
+  const branches = buildSingleBranchFields({ endTime: 0, endEvents: 0, commands: [] });
+  const run = { setup, title: null, story: null, ...branches, time: 0, events: 0 };
+  await page.clock.install();
+  await page.goto(`./${writeRunLink({ run, made: { core: RUN_VERSION, seen: null }, view: null, told: null })}`);
+  await expect(page.getByRole('button', { name: 'Run it', exact: true })).toBeVisible();
+  // The second jump lets React render what the first one's timers have changed.
+  for (let jump = 0; jump < 2; jump += 1) await page.clock.fastForward(20_000);
+  await expect(page.locator('main[aria-busy]')).not.toContainText(/loading/i);
 });

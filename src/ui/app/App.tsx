@@ -26,23 +26,28 @@ import { useTheme } from './useTheme.ts';
 /** A download may stall without an error, so after this time the page suggests a reload. */
 const SLOW_START_MS = 20_000;
 
-/** Shows the outline of the layout while the workers start, usually for about 100 ms. Its text appears only if starting takes longer. */
-function BootSkeleton() {
+/** Says that the page is loading. The text appears only if that takes longer than usual. */
+function BootMessage() {
   const { app: words } = useWords();
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setSlow(true), SLOW_START_MS);
     return () => clearTimeout(timer);
   }, []);
+  return <p className={styles.late}>{isSlow ? words.stillLoading : words.loading}</p>;
+}
+
+/** Shows the outline of the layout until the first run is open, usually for about 100 ms. */
+function BootSkeleton() {
+  const { app: words } = useWords();
+  const isWaitingForUser = usePageState((state) => state.codeAwaitingConsent !== null);
   // The first screen has no dividing lines, so its skeleton has none either.
   const bare = useLayoutState(({ everything }) => !everything);
   return (
     <main className={styles.page} aria-busy="true" data-bare={bare || undefined}>
       <h1 className="spoken">{words.name}</h1>
       <div className={styles.top} />
-      <div className={styles.middle}>
-        <p className={styles.late}>{isSlow ? words.stillLoading : words.loading}</p>
-      </div>
+      <div className={styles.middle}>{!isWaitingForUser && <BootMessage />}</div>
       <div className={styles.bottom} />
     </main>
   );
