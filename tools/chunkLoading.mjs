@@ -1,4 +1,4 @@
-// Makes the built page request all the files of a chunk at once, so that each `import()` takes one round trip.
+// Makes the built page request all the files of a chunk at once, so that each `import()` takes one round trip. Workers aren't covered.
 //
 // Vite wraps each `import()` in a helper, and passes it the chunk's dependencies. Its own helper waits for the style sheets before it
 // imports the chunk, and uses `modulepreload`, whose failures WebKit remembers even after a reload. So `loadChunk` replaces it, and
@@ -6,7 +6,7 @@
 
 import { join } from 'node:path';
 
-// These two are internal to Vite. If an upgrade changes them, the build or chunkLoading.test.ts fails.
+// The helper's module and declaration are internal to Vite. If an upgrade changes them, the build or chunkLoading.test.ts fails.
 const HELPER_MODULE = /vite\/preload-helper\.js$/;
 const HELPER_DECLARATION = 'export const __vitePreload =';
 const LOADER = join(import.meta.dirname, '../src/session/page/chunkLoading.ts');
@@ -14,8 +14,10 @@ const LOADER = join(import.meta.dirname, '../src/session/page/chunkLoading.ts');
 /** @typedef {ReadonlyMap<string, import('vite').Rollup.OutputChunk>} ChunksByFile */
 
 /**
- * Returns the Vite plugin that does this.
- * @param {{ early: string, first: string }} names the chunk that runs as soon as it arrives, and one that the entry always imports later
+ * Returns the Vite plugin that installs `loadChunk`, and adds the first scripts to the HTML.
+ * @param {object} names
+ * @param {string} names.early the chunk that runs as soon as it arrives, without waiting for the entry
+ * @param {string} names.first a lazy chunk that every visit needs
  * @returns {import('vite').Plugin}
  */
 export function chunkLoadingPlugin({ early, first }) {

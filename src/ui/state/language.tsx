@@ -32,13 +32,13 @@ function useLoaded<T>(loading: Promise<T>): T {
 
 /** Loads one catalogue of UI texts. The result is cached. A failed load is retried on the next call, unless a component has waited for it. */
 export function loadWords<Part extends CatalogueChunkName>(part: Part): Promise<CatalogueChunkWords<Part>> {
-  const loading =
-    fetched.get(part) ??
-    pageLanguage()
-      .load()
-      .then<unknown>((language) => language[part]());
-  if (!fetched.has(part)) loading.catch(() => rendered.has(loading) || fetched.delete(part));
+  const cached = fetched.get(part);
+  if (cached !== undefined) return cached as Promise<CatalogueChunkWords<Part>>;
+  const loading = pageLanguage()
+    .load()
+    .then<unknown>((language) => language[part]());
   fetched.set(part, loading);
+  loading.catch(() => rendered.has(loading) || fetched.delete(part));
   return loading as Promise<CatalogueChunkWords<Part>>;
 }
 
