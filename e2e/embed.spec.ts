@@ -7,6 +7,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Fingers } from './support/fingers.ts';
 import { centerOf } from './support/playground.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, showEverything, test, type FrameLocator, type Page } from './support/test.ts';
 
 let server: Server;
@@ -185,6 +186,30 @@ test('the host page seeks by time and by event, and hears of a run that can’t 
   await expect(frame.getByRole('alert')).toContainText('no-such-story');
   await expect.poll(latest).toMatchObject({ type: 'error' });
 });
+
+const failedDownloads = [
+  { script: 'library', hash: '#scenario=figure-7', error: 'couldn’t be fetched' },
+  { script: 'scenarioDocuments', hash: '#scenario=figure-7', error: 'couldn’t be fetched' },
+  { script: 'engineWorker', hash: '', error: 'Check your connection' },
+];
+for (const { script, hash, error } of failedDownloads) {
+  test(
+    `the host page and the reader are told that a script can’t be downloaded: ${script}`,
+    { tag: '@full' },
+    async ({ page, baseURL }) => {
+      await page.route(await scriptOfChunk(script), (route) => route.abort());
+      await page.goto('./between-tests');
+      const firstMessage = await page.evaluate((src) => {
+        document.body.append(Object.assign(document.createElement('iframe'), { src, width: 800, height: 420 }));
+        return new Promise((resolve) => addEventListener('message', ({ data }) => resolve(data)));
+      }, `${baseURL}?embed=1${hash}`);
+      expect(firstMessage).toEqual({ raftPlayground: 1, type: 'error', error: expect.stringContaining(error) });
+      const alert = page.frameLocator('iframe').getByRole('alert');
+      await expect(alert).toContainText(error);
+      await expect(alert.getByRole('button', { name: 'Reload' })).toBeVisible();
+    },
+  );
+}
 
 test('over a timeline, the wheel scrolls the host page, and zooms with Ctrl', { tag: '@full' }, async ({ page }) => {
   const playhead = (await openWithPanels(page, 'timeline')).getByRole('slider');

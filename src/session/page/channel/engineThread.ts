@@ -70,7 +70,7 @@ function startThread(): EngineThread {
     worker.onerror = (event) => {
       // The error is reported through `death`, so don't let it surface as an uncaught error of the page too.
       event.preventDefault();
-      resolve(event.message || 'the network worker could not be loaded');
+      resolve(event.message || 'The engine’s script couldn’t be loaded. Check your connection, and reload the page.');
     };
     worker.onmessageerror = () => {
       resolve('what the network worker said could not be read');

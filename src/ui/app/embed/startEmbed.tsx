@@ -3,7 +3,9 @@
 import type { Root } from 'react-dom/client';
 import type { PageController } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
+import { describesFailedImport, isChunkLoadError } from '../../../session/page/chunkLoadError.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
+import { fatalErrorWords } from '../../../i18n/en/failure.ts';
 import { openUrlHash } from '../routes/routes.ts';
 import { App } from '../App.tsx';
 import { noticeText } from '../noticeText.ts';
@@ -30,15 +32,12 @@ export async function startEmbed(root: Root): Promise<void> {
   );
   // When opened outside an iframe, there is no host page to talk to.
   const host = parent === window ? null : parent;
+  const hostError = errorForHost(page, opening);
   if (host !== null) {
     shareInputWithHost(host);
-    listenToHost(
-      host,
-      page,
-      opening.then((result) => result.error),
-    );
+    listenToHost(host, page, hostError);
   }
-  const { error: openError } = await opening;
+  const openError = await hostError;
   if (openError !== null) {
     if (host !== null) postToHost(host, { type: 'error', error: openError });
     return;
@@ -46,6 +45,18 @@ export async function startEmbed(root: Root): Promise<void> {
   if (error !== null) page.notify('bad', error);
   if (host !== null) reportStateToHost(host, page, words);
   if (options.autoplay && !matchMedia('(prefers-reduced-motion: reduce)').matches) page.play();
+}
+
+/** Resolves to the reason why the run didn't open, or to null if it did. The frame shows the same failures through its error panels. */
+async function errorForHost(page: PageController, opening: Promise<EmbedOpenResult>): Promise<string | null> {
+  const error = await opening.then(
+    (result) => result.error,
+    (thrown: unknown) => (isChunkLoadError(thrown) ? fatalErrorWords.missing : String(thrown)),
+  );
+  const { phase, failure } = page.store.getState();
+  if (phase !== 'failed') return error;
+  const [reason = ''] = (failure ?? fatalErrorWords.noReason).split('\n');
+  return describesFailedImport(reason) ? fatalErrorWords.missing : `${fatalErrorWords.title(fatalErrorWords.engine)} ${reason}`;
 }
 
 /** Resolves when any part of this iframe becomes visible. */
