@@ -109,6 +109,14 @@ test.describe('while a download is stalled', { tag: '@full' }, () => {
     await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(20, 21, 23)');
   });
 
+  test('an embed that asks for the light theme has it before its script has arrived', async ({ page }) => {
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.route(await scriptOfChunk('index'), () => undefined);
+    await page.goto('./?embed=1&theme=light', { waitUntil: 'commit' });
+    await expect(page.getByText('Loading…')).toBeVisible();
+    await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
+  });
+
   test('an embed says that it is loading', async ({ page }) => {
     await page.route(await scriptOfChunk('library'), () => undefined);
     await page.goto('./?embed=1#scenario=figure-7');

@@ -1,4 +1,5 @@
 // Browser tests of rendering cost: a paused page draws no frames, and large numbers of messages are drawn on a canvas during playback.
+import { timelineWords } from '../src/i18n/en/timelineWords.ts';
 import type { AnimationFrameTiming } from '../src/session/page/animationFrameLoop.ts';
 import { FrameClock } from './support/frameClock.ts';
 import { Playground } from './support/playground.ts';
@@ -117,3 +118,22 @@ test(
     await expectRepaints(page.locator('canvas'), 1);
   },
 );
+
+test.describe('with everything shown', { tag: '@full' }, () => {
+  test.use({ everything: true });
+
+  test('the timeline’s playhead moves in every frame of playback, even while no event happens', async ({ page }) => {
+    const { cluster } = await Playground.open(page);
+    await cluster.open({ options: { electionTimeoutMs: [2000, 4000] } });
+    const playhead = page.getByRole('slider', { name: timelineWords.playhead });
+    const position = async () => (await playhead.boundingBox())?.x ?? NaN;
+    const frames = await FrameClock.hold(page);
+    await page.keyboard.press('Space');
+    await frames.run(3);
+    for (let frame = 0; frame < 5; frame += 1) {
+      const before = await position();
+      await frames.run(1);
+      expect(await position()).toBeGreaterThan(before);
+    }
+  });
+});
