@@ -10,19 +10,17 @@ import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
 
 /** The scripts that every visit loads before it can open an address. */
-const FIRST_SCRIPTS = /^(index|rolldown-runtime|thread|firstWords|laterWords|frame|picture|selection|narration|panels|\w*[wW]orker)$/;
+const FIRST_SCRIPTS = /^(index|rolldown-runtime|thread|firstWords|laterWords|frame|picture|selection|narration|common|\w*[wW]orker)$/;
 
-/** Holds back all other scripts until `release` is called. `requested` lists their names. */
-async function holdLaterScripts(page: Page): Promise<{ requested: string[]; release: () => void }> {
+/** Holds back the chosen scripts until `release` is called. `requested` lists the names of all requested scripts. */
+async function holdScripts(page: Page, isHeld: (name: string) => boolean): Promise<{ requested: string[]; release: () => void }> {
   const nameOf = await loadScriptNames();
   const requested: string[] = [];
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route('**/assets/*.js', async (route) => {
     const name = nameOf(route.request().url());
-    if (!FIRST_SCRIPTS.test(name)) {
-      requested.push(name);
-      await released;
-    }
+    requested.push(name);
+    if (isHeld(name)) await released;
     await route.continue();
   });
   return { requested, release };
@@ -37,13 +35,31 @@ const links = [
 
 for (const { hash, scripts, region } of links) {
   test(`${hash} requests the scripts of its run and of its view together`, { tag: '@full' }, async ({ page }) => {
-    const { requested, release } = await holdLaterScripts(page);
+    const { requested, release } = await holdScripts(page, (name) => !FIRST_SCRIPTS.test(name));
     await page.goto(`./${hash}`, { waitUntil: 'commit' });
     await expect.poll(() => requested).toEqual(expect.arrayContaining(scripts));
     release();
     await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
   });
+
+  test(`${hash} opens without the script of the closed panels`, { tag: '@full' }, async ({ page }) => {
+    await page.route(await scriptOfChunk('panels'), () => undefined);
+    await page.goto(`./${hash}`);
+    await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
+  });
 }
+
+test('the closed panels are prefetched after the text that follows Start', { tag: '@full' }, async ({ page }) => {
+  const { requested, release } = await holdScripts(page, (name) => name === 'frame');
+  await page.goto('./');
+  // The narration's view and its texts have one name.
+  await expect.poll(() => requested.filter((name) => name === 'narration')).toHaveLength(2);
+  // A request that was made together with those is listed by the time that this later one is answered.
+  await page.evaluate(() => new Promise((onerror) => Object.assign(new Image(), { src: 'assets/none.js', onerror })));
+  expect(requested).not.toContain('panels');
+  release();
+  await expect.poll(() => requested).toContain('panels');
+});
 
 test.describe('a view’s style sheet', { tag: '@full' }, () => {
   test('doesn’t delay the view’s script, and the view waits for it', async ({ page }) => {

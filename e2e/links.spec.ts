@@ -135,7 +135,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
 
   test('a URL hash that is set before the history module has loaded still opens', async ({ page }) => {
     const { promise: held, resolve: release } = Promise.withResolvers<void>();
-    await page.route(await scriptOfChunk('panels'), async (route) => {
+    await page.route(await scriptOfChunk('common'), async (route) => {
       await held;
       await route.continue();
     });

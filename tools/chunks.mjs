@@ -9,7 +9,8 @@
 //   picture      the panels that are visible beside the stage at first
 //   selection    the explanation of what is selected, which every mode's text column has
 //   narration    the text column of free play, prefetched on the first screen
-//   panels       the remaining panels, prefetched before they are needed
+//   common       what every mode needs: addresses, autosave, notices, menus and Explore. A link waits for it
+//   panels       the remaining panels, prefetched last
 //   sandboxJobs, parser, codeMirror   what the code editor shares with other features, which compresses better in few files
 //
 // Rarely used parts (the library, lessons, dialogs) load on demand, in chunks that the bundler chooses. Workers are split
@@ -51,26 +52,34 @@ const groups = [
   { name: 'selection', test: pathsEndingIn('src/ui/app/frame/SelectionExplanation.tsx') },
   { name: 'narration', test: pathsEndingIn('src/ui/app/freePlay/Narration.tsx') },
   {
-    name: 'panels',
+    name: 'common',
     test: pathsEndingIn(
-      'src/ui/app/ClientsView.tsx',
       'src/ui/app/OverlayPage.tsx',
       'src/ui/app/Notices.tsx',
       'src/ui/app/Progress.tsx',
       'src/ui/components/OverlayParts.tsx',
-      'src/ui/features/console/ConsolePanel.tsx',
-      'src/ui/features/dict/VirtualRows.tsx',
-      'src/ui/features/feed/EventFeed.tsx',
       'src/ui/features/handout/Handout.tsx',
-      'src/ui/features/inspector/Inspector.tsx',
       'src/ui/features/stage/targetMenu.ts',
       'src/ui/state/siteUpdates.ts',
       'src/ui/state/unsavedWarning.ts',
       'src/ui/app/routes/navigateToFiles.ts',
       'src/ui/app/routes/runHistory.ts',
       'src/session/page/storage/autosave.ts',
-      'src/i18n/en/inspection.ts',
       'src/i18n/en/noticeWords.ts',
+      // Stories and the editor share these with a panel, and would otherwise wait for all panels.
+      'src/ui/state/pointedNodeState.ts',
+      'src/session/facts/findEvents.ts',
+    ),
+  },
+  {
+    name: 'panels',
+    test: pathsEndingIn(
+      'src/ui/app/ClientsView.tsx',
+      'src/ui/features/console/ConsolePanel.tsx',
+      'src/ui/features/dict/VirtualRows.tsx',
+      'src/ui/features/feed/EventFeed.tsx',
+      'src/ui/features/inspector/Inspector.tsx',
+      'src/i18n/en/inspection.ts',
     ),
   },
   { name: 'sandboxJobs', test: pathsEndingIn('src/session/sandbox/jobs.ts', 'src/session/page/code/consent.ts') },

@@ -26,8 +26,8 @@ const needed = new Set([...page.flatMap(withImports), ...workers.flatMap(workerF
 const whole = new Set([...needed, ...everything.flatMap(withImports)]);
 reportSize('Until five nodes are up and the stage answers', needed, limitsKb.needed);
 reportSize('With everything on show', whole, limitsKb.whole);
-// Every visit prefetches the panels after the first paint, so they don't count towards the editor.
-const anyway = new Set([...whole, ...withImports('panels')]);
+// Every visit prefetches these after the first paint, so they don't count towards the editor.
+const anyway = new Set([...whole, ...['common', 'panels'].flatMap(withImports)]);
 reportSize(
   'The editor, when it is wanted',
   new Set(editorChunks.flatMap(withImports).filter((file) => !anyway.has(file))),

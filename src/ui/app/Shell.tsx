@@ -4,6 +4,7 @@
 import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { EngineOutage as Trouble } from '../../session/contract/pageState.ts';
+import { runAsPendingOperation } from '../../session/page/busy.ts';
 import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
@@ -206,7 +207,8 @@ function DropZone({ children }: { children: ReactNode }) {
 function DeferredParts() {
   const page = usePage();
   const words = useWords();
-  useEffect(() => preloadLazyComponents(words), [words]);
+  // The page counts as busy meanwhile, so that caching the whole site for offline use comes afterwards.
+  useEffect(() => void runAsPendingOperation(page.store, () => preloadLazyComponents(words)), [page, words]);
   useEffect(() => {
     startCurrentRunWatchers(page);
     startUpdateChecks(page);

@@ -24,23 +24,25 @@ export const LabMode = lazyComponent(async () => (await import('./lab/LabMode.ts
 export const Presenter = lazyComponent(async () => (await import('./presenter/Presenter.tsx')).Presenter);
 
 /** Starts loading a panel's code. A failure is ignored here, because the code is requested again when the panel is opened. */
-function preloadPanel({ content }: PanelDefinition): void {
-  if ('load' in content && content.rare !== true) content.load().catch(() => undefined);
+async function preloadPanel({ content }: PanelDefinition): Promise<void> {
+  if ('load' in content && content.rare !== true) await content.load().catch(() => undefined);
 }
 
 /** Loads what the first screen shows in addition under *Show everything*, so that the downloads overlap with the workers' start. */
 export async function preloadFirstScreen(): Promise<void> {
   if (!layoutStore.getState().everything) return;
-  [logsPanel, timelinePanel].forEach(preloadPanel);
+  for (const panel of [logsPanel, timelinePanel]) void preloadPanel(panel);
   await preloadFreePlay();
 }
 
 /** Prefetches the rest of the frame, the commonly used panels, and the UI texts that aren't loaded yet. */
-export function preloadLazyComponents(words: FirstRenderWords): void {
-  preloadWords(words);
+export async function preloadLazyComponents(words: FirstRenderWords): Promise<void> {
   void loadPopupComponents();
-  void Promise.allSettled([preloadFreePlay(), OverlayPage.preload()]);
-  [...sidePanels, timelinePanel, inspectorPanel].forEach(preloadPanel);
+  OverlayPage.preload().catch(() => undefined);
+  // On a slow connection, the text that follows Start must not share the bandwidth with panels that are still closed.
+  await preloadFreePlay();
+  preloadWords(words);
+  await Promise.all([...sidePanels, timelinePanel, inspectorPanel].map(preloadPanel));
 }
 
 /** In production builds, caches the site for offline use and offers newer versions when they appear. */

@@ -6,7 +6,7 @@ import { LazyBoundary, lazyComponent, MountWhenIdle } from '../../components/laz
 import { LiveAnnouncement } from '../../components/RichTextView.tsx';
 import { PlayButton } from '../../features/transport/PlayButton.tsx';
 import { resetSidePanelOnNewRun, usePartShown, useShowsEverything, useTimeBarHeight } from '../../state/frameParts.ts';
-import { useWords } from '../../state/language.tsx';
+import { loadWords, useWords } from '../../state/language.tsx';
 import { useLayoutState } from '../../state/layoutStore.ts';
 import { useClusterState, usePage, usePageState } from '../../state/PageProvider.tsx';
 import { useUiState } from '../../state/uiStore.ts';
@@ -28,9 +28,8 @@ const StepAndSpeedControls = lazyComponent(async () => (await import('../frame/T
 
 /** Loads the parts that follow the first screen. A failure is reported when the part is rendered. */
 export async function preloadFreePlay(): Promise<void> {
-  await Promise.allSettled(
-    [Narration, OpenRunTitle, SidePanel, OpenSidePanelButton, TimeBar, StepAndSpeedControls].map(({ preload }) => preload()),
-  );
+  const parts = [Narration, OpenRunTitle, SidePanel, OpenSidePanelButton, TimeBar, StepAndSpeedControls];
+  await Promise.allSettled([...parts.map(({ preload }) => preload()), loadWords('narration')]);
 }
 
 export function FreePlay() {
