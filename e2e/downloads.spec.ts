@@ -110,6 +110,48 @@ test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {
   });
 });
 
+test.describe('a script that fails while a run is open', { tag: '@full' }, () => {
+  /** Elects a leader, and then chooses `action` in Find without its script. */
+  async function chooseWithout(page: Page, script: string, action: string) {
+    const visitor = await Visitor.arrive(page);
+    const leader = await visitor.playground.elect();
+    await page.route(await scriptOfChunk(script), (route) => route.abort());
+    await visitor.press(/^Find/);
+    await page.getByRole('combobox', { name: 'Find anything' }).fill(action);
+    await page.getByRole('option', { name: action }).first().click();
+    await expect(visitor.playground.messages).toContainText(fatalErrorWords.missing);
+    return { playground: visitor.playground, leader };
+  }
+
+  const actions = [
+    { script: 'labTracker', action: 'The raftos lab, by hand' },
+    { script: 'recorder', action: 'Record a test' },
+    { script: 'schedule', action: 'Download the event schedule' },
+    { script: 'exportRunText', action: 'Copy as Playwright test' },
+    { script: '_virtual_sandboxScript', action: 'Write Raft' },
+  ];
+  for (const { script, action } of actions) {
+    test(`is explained, and the run continues: ${script}`, async ({ page }) => {
+      const { playground, leader } = await chooseWithout(page, script, action);
+      await expect(page.getByRole('alert', { name: 'Engine' })).toBeHidden();
+      await playground.takeSuggestedAction('Write x = apple');
+      await playground.cluster.agreement();
+      await playground.expectDicts([leader], 'x', 'apple');
+    });
+  }
+
+  test('leaves the autopilot off', async ({ page }) => {
+    await chooseWithout(page, 'randomFaultAutopilot', 'Autopilot calm');
+    await expect(page.getByRole('group', { name: 'Autopilot' })).toBeHidden();
+  });
+});
+
+test('without the engine’s script, the page says that it didn’t start', { tag: '@full' }, async ({ page }) => {
+  await page.route(await scriptOfChunk('engineWorker'), (route) => route.abort());
+  await page.goto('./');
+  await expect(page.getByRole('alert')).toContainText(`${fatalErrorWords.noStart}.The engine’s script couldn’t be loaded.`);
+});
+
 test('a failed style sheet of the first screen is reported', { tag: '@full' }, async ({ page }) => {
   await page.route('**/assets/*.css', (route) => route.abort());
   await page.goto('./');

@@ -7,7 +7,7 @@ import type { PlaygroundDriver } from './session/driving/drivingContract.ts';
 import { isEmbedded } from './session/page/storage/deviceStorage.ts';
 import { openLastRun } from './session/page/storage/lastRun.ts';
 import { createBrowserPage, startInitialRun } from './session/page/browserPage.ts';
-import { CHUNK_ERROR_NAME, isChunkLoadError } from './session/page/chunkLoadError.ts';
+import { CHUNK_ERROR_NAME, isChunkLoadError } from './base/downloadError.ts';
 import type { PageController } from './session/contract/page.ts';
 import { animationFrameLoop } from './session/page/animationFrameLoop.ts';
 import { App } from './ui/app/App.tsx';

@@ -151,10 +151,10 @@ export const experimentPageWords = {
     incomplete: 'Wait for all runs',
     invalid: 'Correct the marked field first',
     canvasBlocked,
-    failed: (reason: string) => `The picture couldn’t be made: ${reason}.`,
+    failed: (reason: string) => `The picture couldn’t be made: ${reason.replace(/\.$/, '')}.`,
   },
   link: { button: 'Link', title: 'A link to this question', detail: 'It holds your numbers, and gives everyone the same dots.' },
-  notPlayed: (reason: string) => `This dot’s run couldn’t be made: ${reason}.`,
+  notPlayed: (reason: string) => `This dot’s run couldn’t be made: ${reason.replace(/\.$/, '')}.`,
   noSuchQuestion: 'This address names a question that the page doesn’t have. Open Experiments and choose one there.',
   noQuestion: (file: string, defect: string) => `${file} can’t be opened as a question. ${defect}.`,
 };

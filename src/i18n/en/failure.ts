@@ -2,6 +2,8 @@
  * Defines the error screens' messages. They are bundled with the page itself, because the failure may be that the other messages
  * can't be fetched.
  */
+import { DOWNLOAD_FAILED_MESSAGE } from '../../base/downloadError.ts';
+
 export const fatalErrorWords = {
   noStart: 'The page didn’t start',
   engine: 'The engine stopped',
@@ -9,8 +11,7 @@ export const fatalErrorWords = {
   page: 'The page failed',
   part: (part: string) => `${part} failed`,
   inPage: (error: string) => `Something in this page failed: ${error}`,
-  missing:
-    'A part of this page couldn’t be fetched: there is no connection, the command that served it has stopped, or the site was updated. Reload the page once you’re connected.',
+  missing: DOWNLOAD_FAILED_MESSAGE,
   title: (what: string) => `${what}.`,
   retry: 'Try again',
   reload: 'Reload',

@@ -7,6 +7,7 @@ import type { InvalidSettingName } from '../../trace/command.ts';
 import type { StepUnit } from '../../trace/stepUnit.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { capitalize, entry, node, formatTimelinePosition, nodeCommaList, term } from './nouns.ts';
+import { fatalErrorWords } from './failure.ts';
 
 const settings: Record<InvalidSettingName, string> = {
   delay: 'a delay',
@@ -104,6 +105,7 @@ const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
     say`The code didn’t come back for a second, so the page ended it. Look for a regular expression or a list that grows without end.`,
   codeNotRun: () => say`It has code of its own, and you chose not to run that.`,
   sandboxFailed: (of) => [describeSandboxError(of.error)],
+  downloadFailed: () => [fatalErrorWords.missing],
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,
   noneAhead: (of) =>
     say`${noneAhead[of.grain]} ${of.until === null ? 'before the run comes to rest' : `before ${formatTimelinePosition('time', of.until)}, where the search stopped`}. You haven’t moved.`,
@@ -181,5 +183,5 @@ export function describeRequestFailure(reason: RequestFailureReason): RichText {
 
 /** Reports a failure of the sandbox itself. A stack trace after the error's first line is left out. */
 export function describeSandboxError(error: string): string {
-  return `The sandbox that runs the code has stopped: ${error.replace(/\.?(\n.*)?$/s, '')}.`;
+  return `The sandbox that runs the code failed: ${error.replace(/\.?(\n.*)?$/s, '')}.`;
 }

@@ -20,6 +20,8 @@ export type EngineRefusalReason =
   | { readonly kind: 'codeStuck' }
   | { readonly kind: 'codeNotRun' }
   | { readonly kind: 'sandboxFailed'; readonly error: string }
+  /** A script that the request needs couldn't be downloaded. */
+  | { readonly kind: 'downloadFailed' }
   /** No further event will happen without a command. */
   | { readonly kind: 'atRest' }
   /** No event matches the step unit before `until` or, if that is null, before the run has no more events. */

@@ -153,7 +153,7 @@ function loadScenarioDocuments(): Promise<typeof import('./scenarioDocuments.ts'
 }
 
 /** Loads the module that checks whether a scenario document can express a command. */
-export function loadExportabilityChecker(): Promise<typeof import('../../scenarios/exportable.ts')> {
+function loadExportabilityChecker(): Promise<typeof import('../../scenarios/exportable.ts')> {
   return import('../../scenarios/exportable.ts');
 }
 

@@ -1,6 +1,6 @@
 import { Window } from 'happy-dom';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { isChunkLoadError } from './chunkLoadError.ts';
+import { isChunkLoadError } from '../../base/downloadError.ts';
 import { loadChunk } from './chunkLoading.ts';
 
 const IMPORTER = 'https://site.test/assets/index.js';

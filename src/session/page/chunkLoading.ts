@@ -1,7 +1,7 @@
 // Downloads the parts of the page that are loaded on demand. The build routes every `import()` through `loadChunk`: see
 // tools/chunkLoading.mjs.
 
-import { CHUNK_ERROR_NAME } from './chunkLoadError.ts';
+import { CHUNK_ERROR_NAME } from '../../base/downloadError.ts';
 
 /**
  * Imports a chunk, and requests the scripts and style sheets that it needs at the same time. The browser alone would discover

@@ -4,7 +4,7 @@ import { emptyClusterSetup, type RunSetup } from '../../trace/run.ts';
 import type { ClusterState } from '../contract/cluster.ts';
 import type { PageController } from '../contract/page.ts';
 import { emptyFrame } from '../contract/pageState.ts';
-import { isChunkLoadError } from './chunkLoadError.ts';
+import { isChunkLoadError } from '../../base/downloadError.ts';
 
 /**
  * A possible source of the page's initial run, such as the URL. It opens its run and resolves to true. It resolves to false if it

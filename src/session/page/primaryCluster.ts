@@ -1,6 +1,7 @@
 // Implements the page's main cluster, which always exists. Its simulation worker owns the run and receives all commands. In a
 // side-by-side comparison, the second cluster only mirrors this one.
 
+import { describeError, describesFailedImport } from '../../base/downloadError.ts';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import type { RunCommand } from '../../trace/command.ts';
 import type { EventId, VirtualMs } from '../../trace/ids.ts';
@@ -112,6 +113,9 @@ export class PrimaryCluster extends EngineBackedCluster {
       return update;
     } catch (error) {
       this.page.pause();
+      // The engine downloads what a request needs before it changes the run, so the open run is intact.
+      if (error instanceof EngineFailure && describesFailedImport(error.message) && this.page.store.getState().phase === 'ready')
+        throw new EngineRefusedError({ kind: 'downloadFailed' });
       if (!(error instanceof EngineRefusedError || error instanceof EngineCallCancelledError || error instanceof EngineClosedError)) {
         this.#supervisor.reportDeath(error instanceof EngineFailure ? error.report : formatErrorWithStack(error));
       }
@@ -146,7 +150,7 @@ export class PrimaryCluster extends EngineBackedCluster {
       },
       (error: unknown) => {
         this.#code = null;
-        throw new EngineRefusedError({ kind: 'sandboxFailed', error: String(error) });
+        throw new EngineRefusedError({ kind: 'sandboxFailed', error: describeError(error) });
       },
     );
     return this.#code;

@@ -6,6 +6,7 @@
  * probe: a second worker with a fixed amount of work. Only if the probe finishes while the first worker is still silent does that
  * worker count as stuck. It is then terminated by removing its iframe.
  */
+import { describeError } from '../../base/downloadError.ts';
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 
 /** Why a sandbox worker was terminated. `stuck` means that it owed a reply and was silent for too long. */
@@ -117,11 +118,13 @@ const launchInFrame: SandboxWorkerLauncher = (role, port, failed) => {
     .then(([{ sandboxScript: script }]) => {
       const inner = frame.contentDocument?.querySelector<HTMLIFrameElement>('iframe[sandbox="allow-scripts"]')?.contentWindow;
       if (inner === null || inner === undefined)
-        throw new Error('sandbox.html couldn’t be downloaded, or the server forbids showing it in a frame');
+        throw new Error(
+          'sandbox.html couldn’t be downloaded, or the server forbids showing it in a frame. Check your connection, and try again',
+        );
       // The target origin has to be '*', because the sandboxed frame has no origin.
       inner.postMessage({ script, role }, '*', [port, deaths.port2]);
     })
-    .catch((error: unknown) => failed(error instanceof Error ? error.message : String(error)));
+    .catch((error: unknown) => failed(describeError(error)));
   return () => {
     deaths.port1.close();
     frame.remove();

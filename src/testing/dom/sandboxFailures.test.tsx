@@ -11,7 +11,7 @@ import { openViewTab } from './support/singleView.tsx';
 import { passTimeUntil } from './support/time.ts';
 
 const fail = (): Error => new Error('its worker could not be loaded');
-const SENTENCE = 'The sandbox that runs the code has stopped: its worker could not be loaded.';
+const SENTENCE = 'The sandbox that runs the code failed: its worker could not be loaded.';
 
 it('names the sandbox’s error when the tests can’t finish', async () => {
   standInForJobs({ judge: fail });

@@ -9,7 +9,7 @@ import type { PageState } from '../../session/contract/pageState.ts';
 import { documentTitleFacts } from '../../session/facts/clusterFacts.ts';
 import { mergeTermColorSlots } from '../../session/facts/termColorSlots.ts';
 import { animationFrameLoop } from '../../session/page/animationFrameLoop.ts';
-import { describesFailedImport } from '../../session/page/chunkLoadError.ts';
+import { describesFailedImport } from '../../base/downloadError.ts';
 import type { FirstRenderWords } from '../../i18n/catalogue.ts';
 import { ForbiddenCommandsContext } from '../components/forbiddenCommands.ts';
 import { LazyBoundary, lazyComponent } from '../components/lazyComponent.tsx';
@@ -125,10 +125,9 @@ function AppContent({ children }: { children: ReactNode }) {
   const types = useClusterState(({ story }) => story?.task?.forbidden);
   const forbidden = useMemo(() => (types === undefined ? null : { types, reason: ui.forbiddenByTask }), [types, ui]);
   if (phase === 'failed') {
-    if (describesFailedImport(failure ?? ''))
-      return <ErrorPanel what={words.noStart} sentence={words.missing} details={failure} words={words} />;
-    const sentence = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, MAX_ERROR_LENGTH);
-    return <ErrorPanel what={words.engine} sentence={sentence} details={failure} words={words} />;
+    const reason = escapeAndTruncate(failure?.split('\n')[0] ?? words.noReason, MAX_ERROR_LENGTH);
+    const sentence = describesFailedImport(reason) ? words.missing : reason;
+    return <ErrorPanel what={words.noStart} sentence={sentence} details={failure} words={words} />;
   }
   return (
     <ForbiddenCommandsContext value={forbidden}>{children ?? (phase === 'boot' ? <BootSkeleton /> : <Shell />)}</ForbiddenCommandsContext>

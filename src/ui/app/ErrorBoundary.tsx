@@ -5,7 +5,7 @@ import { formatErrorWithStack } from '../../base/assert.ts';
 import type { CoreUiWords } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
 import { copyToClipboard } from '../state/files.ts';
-import { isChunkLoadError } from '../../session/page/chunkLoadError.ts';
+import { isChunkLoadError } from '../../base/downloadError.ts';
 import { useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
 

@@ -1,7 +1,7 @@
 // Tells the user about errors that no error boundary catches.
 
 import { useEffect } from 'react';
-import { isChunkLoadError } from '../../session/page/chunkLoadError.ts';
+import { isChunkLoadError } from '../../base/downloadError.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 

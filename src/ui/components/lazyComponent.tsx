@@ -13,7 +13,7 @@ import {
 } from 'react';
 import { changePendingOperationCount } from '../../session/page/busy.ts';
 import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from '../../session/page/idle.ts';
-import { isChunkLoadError } from '../../session/page/chunkLoadError.ts';
+import { isChunkLoadError } from '../../base/downloadError.ts';
 import { usePage } from '../state/PageProvider.tsx';
 import { RetryingSuspense } from './RetryingSuspense.tsx';
 

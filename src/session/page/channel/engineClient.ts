@@ -1,6 +1,7 @@
 // The page's client for the engine, which simulates the run in a worker. It turns each request into a promise, converts failure
 // replies into errors, and detects an engine that has stopped responding.
 
+import { describeError } from '../../../base/downloadError.ts';
 import type { HypotheticalInput } from '../../../simulation/hypothetical.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import type { EventId, VirtualMs } from '../../../trace/ids.ts';
@@ -28,7 +29,7 @@ export class EngineRefusedError extends Error {
 /** Converts any thrown value into a reason that can be shown to the user. */
 export function errorToFailure(error: unknown): RefusalOrErrorMessage {
   if (error instanceof EngineRefusedError) return error.reason;
-  return error instanceof Error ? error.message : String(error);
+  return describeError(error);
 }
 
 /** Thrown when the simulation worker fails unexpectedly or dies. `report` is the full error report, and `message` is its first line. */

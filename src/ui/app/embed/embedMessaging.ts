@@ -1,6 +1,7 @@
 // Implements the `postMessage` protocol between an embedded page and its host page. It carries out the host's commands and
 // reports the playback state.
 
+import { describeError } from '../../../base/downloadError.ts';
 import {
   MAX_SCENARIO_NUMERIC_VALUE,
   type JsonObjectWithPath,
@@ -61,9 +62,7 @@ export function listenToHost(host: HostWindow, page: PageController, opening: Pr
   let queue = Promise.resolve();
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
     if (source !== host || !isEmbedProtocolMessage(data)) return;
-    queue = queue
-      .then(() => answer(data))
-      .catch((error: unknown) => postToHost(host, { type: 'error', error: error instanceof Error ? error.message : String(error) }));
+    queue = queue.then(() => answer(data)).catch((error: unknown) => postToHost(host, { type: 'error', error: describeError(error) }));
   });
 }
 

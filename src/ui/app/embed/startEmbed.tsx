@@ -3,7 +3,7 @@
 import type { Root } from 'react-dom/client';
 import type { PageController } from '../../../session/contract/page.ts';
 import { createBrowserPage } from '../../../session/page/browserPage.ts';
-import { describesFailedImport, isChunkLoadError } from '../../../session/page/chunkLoadError.ts';
+import { describesFailedImport, isChunkLoadError } from '../../../base/downloadError.ts';
 import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { fatalErrorWords } from '../../../i18n/en/failure.ts';
 import { openUrlHash } from '../routes/routes.ts';
@@ -56,7 +56,7 @@ async function errorForHost(page: PageController, opening: Promise<EmbedOpenResu
   const { phase, failure } = page.store.getState();
   if (phase !== 'failed') return error;
   const [reason = ''] = (failure ?? fatalErrorWords.noReason).split('\n');
-  return describesFailedImport(reason) ? fatalErrorWords.missing : `${fatalErrorWords.title(fatalErrorWords.engine)} ${reason}`;
+  return describesFailedImport(reason) ? fatalErrorWords.missing : `${fatalErrorWords.title(fatalErrorWords.noStart)} ${reason}`;
 }
 
 /** Resolves when any part of this iframe becomes visible. */

@@ -4,7 +4,7 @@
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { errorToFailure } from '../../../session/page/channel/engineClient.ts';
-import { isChunkLoadError } from '../../../session/page/chunkLoadError.ts';
+import { isChunkLoadError } from '../../../base/downloadError.ts';
 import { loadWords } from '../../state/language.tsx';
 import { navigateAfter } from '../../state/navigation.ts';
 import type { FileOpener } from './openFiles.ts';

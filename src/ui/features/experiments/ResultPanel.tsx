@@ -1,6 +1,7 @@
 /** Shows the result of an experiment: the advice, the plot or table, and buttons to export or link to them. */
 import { Download } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { describeError } from '../../../base/downloadError.ts';
 import { recommendsElectionTimeout, isPublishedExperiment } from '../../../experiments/experimentDefinition.ts';
 import { experimentLink } from '../../../session/experiments/experimentInput.ts';
 import { Button } from '../../components/Button.tsx';
@@ -98,8 +99,7 @@ export function ExportButtons({ form }: { form: PlotChartType }) {
   const isInvalid = useExperiment(({ invalid }) => invalid.length > 0);
   const close = (): void => setOpen(null);
   const showFailure = (error: unknown): void => {
-    const reason = error instanceof Error ? error.message : String(error);
-    page.notify('bad', error instanceof CanvasBlockedError ? words.save.canvasBlocked : words.save.failed(reason));
+    page.notify('bad', error instanceof CanvasBlockedError ? words.save.canvasBlocked : words.save.failed(describeError(error)));
   };
   return (
     <>

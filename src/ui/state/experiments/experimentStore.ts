@@ -4,6 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { describeError } from '../../../base/downloadError.ts';
 import { summarizeTrials, type ExperimentResult } from '../../../experiments/experimentResult.ts';
 import type { ExperimentTrial, ExperimentPlan, ReplayableTrial } from '../../../experiments/trials.ts';
 import { parseExperimentJson } from '../../../experiments/experimentDefinition.ts';
@@ -218,7 +219,7 @@ function showTrial(page: PageController, trialId: TrialId, autoplay: boolean): P
   return runAsPendingOperation(page.store, async () => {
     const words = await loadWords('numbers');
     const played = await runLoader.load(plan, trialId).catch((error: unknown) => {
-      page.notify('bad', words.notPlayed(error instanceof Error ? error.message : String(error)));
+      page.notify('bad', words.notPlayed(describeError(error)));
       return null;
     });
     // Don't replace a run that Back or a new address is opening.

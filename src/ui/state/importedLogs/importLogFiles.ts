@@ -1,6 +1,7 @@
 // Imports other systems' log files into the page: unpacks archives and folders, starts parsing, and reads the files again with
 // other settings on request. The current run is left unchanged.
 
+import { describeError } from '../../../base/downloadError.ts';
 import { fromBase64Url, toBase64Url } from '../../../base/base64url.ts';
 import { detectArchiveKind } from '../../../importers/archiveKind.ts';
 import { FORMAT_DETECTION_BYTES } from '../../../importers/sniff.ts';
@@ -243,7 +244,7 @@ async function read(wanted: PageLogRequest): Promise<void> {
       stop({ unread: outcome.logs, heads });
     }
   } catch (error) {
-    stop({ failed: error instanceof Error ? error.message : String(error) });
+    stop({ failed: describeError(error) });
   } finally {
     clearTimeout(timer);
   }

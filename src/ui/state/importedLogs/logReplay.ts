@@ -1,5 +1,6 @@
 // Replays the elections of the open imported logs in the simulator.
 
+import { describeError } from '../../../base/downloadError.ts';
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
 import type { Resumable } from '../../../base/resumable.ts';
 import type { ImportedLogWords } from '../../../i18n/catalogue.ts';
@@ -43,7 +44,7 @@ export async function replayLogsInSimulator(page: PageController, words: Importe
   try {
     followed = await replayElectionsInWorker(story);
   } catch (error) {
-    return page.notify('bad', words.played.failed(error instanceof Error ? error.message : String(error)));
+    return page.notify('bad', words.played.failed(describeError(error)));
   }
   // Other logs were opened in the meantime.
   if (importedLogsStore.getState().logs !== logs) return;

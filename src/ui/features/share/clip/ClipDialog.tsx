@@ -2,6 +2,7 @@
 
 import { Download, Play, Square } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { describeError } from '../../../../base/downloadError.ts';
 import { assertDefined } from '../../../../base/assert.ts';
 import { TimelineBuilder } from '../../../../session/facts/timeline/timelineBuilder.ts';
 import type { SavedRun } from '../../../../session/contract/engineProtocol.ts';
@@ -176,10 +177,7 @@ function useClipExport(run: SavedRun, end: number, views: ClipViews) {
     setPercent(null);
     setOutcome(null);
   }, []);
-  const fail = useCallback(
-    (error: unknown) => setOutcome({ text: words.failed(error instanceof Error ? error.message : String(error)), failed: true }),
-    [words],
-  );
+  const fail = useCallback((error: unknown) => setOutcome({ text: words.failed(describeError(error)), failed: true }), [words]);
   useEffect(() => {
     const created = new ClipRenderer(run, end, views, firstWords);
     setRenderer(created);
