@@ -48,6 +48,12 @@ export async function runSuite(suite, { args, env, onOutput }) {
     setImmediate(() => process.exit(128 + constants.signals.SIGTERM));
   };
   process.on('SIGTERM', terminate);
+  // After Ctrl+C, wait for the program's last lines, which would otherwise follow the shell's prompt. A second Ctrl+C doesn't wait.
+  const interrupt = () => {
+    child.kill('SIGINT');
+    child.prependListener('close', () => process.exit(128 + constants.signals.SIGINT));
+  };
+  if (stream === 'inherit') process.once('SIGINT', interrupt);
   const stopMeasuring = child.pid === undefined ? () => null : measureProcessorTime(child.pid);
   let output = '';
   for (const source of [child.stdout, child.stderr]) {
@@ -64,7 +70,7 @@ export async function runSuite(suite, { args, env, onOutput }) {
       resolve(1);
     });
   });
-  process.off('SIGTERM', terminate);
+  process.off('SIGTERM', terminate).off('SIGINT', interrupt);
 
   const reported = suite.framework?.results(takeReport(reportFile)) ?? (exitCode === 0 ? [{ id: suite.name, outcome: 'passed' }] : []);
   const results = reported.map((result) =>

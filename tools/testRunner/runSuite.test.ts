@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { runSuite } from './runSuite.mjs';
 import { suites } from './suites.mjs';
@@ -15,4 +16,21 @@ it.each([
   const framework = { ...(e2e.framework ?? expect.unreachable()), results: () => reported };
   const { results } = await runSuite({ ...e2e, command: ['--version'], framework }, { args: [], env, onOutput: () => undefined });
   expect(results.map(({ rerun }) => rerun)).toEqual([command, undefined]);
+});
+
+it.skipIf(process.platform === 'win32')('after SIGINT, the runner exits only when the suite’s program has finished', () => {
+  const program = `
+    const running = setInterval(() => undefined, 1000);
+    process.on('SIGINT', () => clearInterval(running));
+    process.on('exit', () => console.log('program'));
+    const runner = process.ppid;
+    setInterval(() => process.ppid === runner || process.exit(), 100).unref();
+    process.kill(runner, 'SIGINT');`;
+  const runner = `
+    import { runSuite } from ${JSON.stringify(import.meta.resolve('./runSuite.mjs'))};
+    process.on('exit', () => console.log('runner'));
+    await runSuite({ name: 'interrupted', command: ['-e', ${JSON.stringify(program)}] }, { args: [], env: {} });
+    console.log('next suite');`;
+  const { stdout, status } = spawnSync(process.execPath, ['--input-type=module', '-e', runner], { encoding: 'utf8' });
+  expect({ stdout, status }).toEqual({ stdout: 'program\nrunner\n', status: 130 });
 });
