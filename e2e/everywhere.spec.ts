@@ -402,6 +402,28 @@ test.describe('after a script has failed to download', { tag: '@full' }, () => {
       await site.close();
     }
   });
+
+  // A worker's failed import is recognised by its message, which differs between browsers.
+  test('in the engine, the run continues, and an embed tells its host page', async ({ page }) => {
+    const site = await deploySite('/', '127.0.0.1');
+    try {
+      site.hideScripts(['labTracker']);
+      const playground = await Playground.openDefault(page, site.url);
+      await playground.find('raftos lab', /^The raftos lab, by hand/);
+      await expect(playground.messages).toContainText(fatalErrorWords.missing);
+      await expect(playground.headline).toContainText(`${await playground.elect()} leads term 1`);
+
+      site.overrideFile('embed.html', '<!doctype html><body>');
+      await page.goto(`${site.url}embed`);
+      const firstMessage = await page.evaluate((src) => {
+        document.body.append(Object.assign(document.createElement('iframe'), { src }));
+        return new Promise((resolve) => addEventListener('message', ({ data }) => resolve(data)));
+      }, `${site.url}?embed=1#lab`);
+      expect(firstMessage).toEqual({ raftPlayground: 1, type: 'error', error: fatalErrorWords.missing });
+    } finally {
+      await site.close();
+    }
+  });
 });
 
 test.describe('with a service worker', { tag: '@full' }, () => {
