@@ -26,6 +26,11 @@ async function holdScripts(page: Page, isHeld: (name: string) => boolean): Promi
   return { requested, release };
 }
 
+/** Checks that the advice about a failed download is on screen. Playwright would also find it outside the window. */
+async function expectAdviceInView(page: Page): Promise<void> {
+  await expect(page.getByText(fatalErrorWords.missing).first()).toBeInViewport({ ratio: 1 });
+}
+
 // Each list has the code that opens the run, one of its indirect imports if it has any, the view, and the view's texts.
 const links = [
   { hash: '#scenario=figure-7', scripts: ['library', 'GuidedMode'], region: 'Story' },
@@ -80,7 +85,46 @@ test.describe('a view’s style sheet', { tag: '@full' }, () => {
     const visitor = await Visitor.arrive(page);
     await page.route('**/assets/*.css', (route) => route.abort());
     await visitor.press(/^Find/);
-    await expect(page.getByRole('alert')).toContainText(fatalErrorWords.missing);
+    await expectAdviceInView(page);
+  });
+});
+
+test.describe('a dialog that can’t be downloaded', { tag: '@full' }, () => {
+  const cases = [
+    { place: null, failing: /^Share/, script: 'ShareView', other: /^New run/ },
+    { place: 'Explore', failing: /^Paste log lines/, script: 'PasteLogsDialog', other: /^Check your MIT lab/ },
+  ] as const;
+  for (const { place, failing, script, other } of cases) {
+    test(`is reported in view, and doesn’t block later dialogs: ${script}`, async ({ page }) => {
+      const visitor = await Visitor.arrive(page);
+      await visitor.playground.elect();
+      if (place !== null) await visitor.open(place);
+      await page.route(await scriptOfChunk(script), (route) => route.abort());
+      await visitor.press(failing);
+      await expectAdviceInView(page);
+      await visitor.press(other);
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(page.getByRole('dialog')).toBeHidden();
+
+      await visitor.press(/^(Close|Dismiss)/, visitor.playground.messages);
+      await expect(visitor.playground.messages).toHaveText('');
+      await visitor.press(failing);
+      await expectAdviceInView(page);
+    });
+  }
+
+  test('can be cancelled while its download is stalled', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await visitor.playground.elect();
+    const { release } = await holdScripts(page, (name) => name === 'ShareView');
+    await visitor.press(/^Share/);
+    const loading = page.getByRole('region', { name: 'Loading…' });
+    await visitor.press('Cancel', loading);
+    await expect(loading).toBeHidden();
+    release();
+    await visitor.playground.idle();
+    await expect(page.getByRole('dialog')).toBeHidden();
   });
 });
 
@@ -95,7 +139,7 @@ test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {
     test(`is reported, and Reload opens the link: ${script}`, async ({ page }) => {
       await page.route(await scriptOfChunk(script), (route) => route.abort());
       await page.goto(`./${hash}`);
-      await expect(page.getByRole('alert')).toContainText(fatalErrorWords.missing);
+      await expectAdviceInView(page);
       await page.unrouteAll();
       await page.getByRole('button', { name: 'Reload' }).click();
       await expect(page.getByRole('region', { name: region, exact: true })).toBeVisible();
@@ -119,7 +163,7 @@ test.describe('a script that fails while a run is open', { tag: '@full' }, () =>
     await visitor.press(/^Find/);
     await page.getByRole('combobox', { name: 'Find anything' }).fill(action);
     await page.getByRole('option', { name: action }).first().click();
-    await expect(visitor.playground.messages).toContainText(fatalErrorWords.missing);
+    await expectAdviceInView(page);
     return { playground: visitor.playground, leader };
   }
 
@@ -129,6 +173,7 @@ test.describe('a script that fails while a run is open', { tag: '@full' }, () =>
     { script: 'schedule', action: 'Download the event schedule' },
     { script: 'exportRunText', action: 'Copy as Playwright test' },
     { script: '_virtual_sandboxScript', action: 'Write Raft' },
+    { script: 'Presenter', action: 'Present to a room' },
   ];
   for (const { script, action } of actions) {
     test(`is explained, and the run continues: ${script}`, async ({ page }) => {

@@ -12,7 +12,7 @@ export function describesFailedImport(text: string): boolean {
   return /dynamically imported module|Importing a module script failed/.test(text);
 }
 
-/** A browser doesn't fetch a failed script again, so this asks for a reload. */
+/** Not every browser fetches a failed script again, and an updated site has other scripts, so this asks for a reload. */
 export const DOWNLOAD_FAILED_MESSAGE =
   'A part of this page couldn’t be fetched: there is no connection, the command that served it has stopped, or the site was updated. Reload the page once you’re connected.';
 
@@ -20,14 +20,4 @@ export const DOWNLOAD_FAILED_MESSAGE =
 export function describeError(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   return isChunkLoadError(error) || describesFailedImport(message) ? DOWNLOAD_FAILED_MESSAGE : message;
-}
-
-/**
- * Returns a reason that can follow a colon, for a worker that is started anew for each attempt. The event has no message if the
- * worker's own script couldn't be fetched.
- */
-export function describeWorkerError({ message }: { readonly message?: string }): string {
-  return message && !describesFailedImport(message)
-    ? message
-    : 'a part of this page couldn’t be fetched. Check your connection, or restart the command that served the page';
 }

@@ -120,8 +120,6 @@ export const appWords = {
     foreign: 'The view of these logs',
     homework: 'Homework',
     numbers: 'Experiments',
-    window: 'The window',
-    presentation: 'The presentation',
   },
   noPanelInComparison: 'A comparison has no room for this view. It is available in runs with one cluster.',
   ownTimelineInComparison: 'A comparison has its own timeline. This key is for runs with one cluster.',

@@ -1,5 +1,5 @@
 /** Runs an experiment's trials on a pool of Web Workers, and loads the recorded run of a single trial for playback. */
-import { describeWorkerError } from '../../base/downloadError.ts';
+import { describeWorkerError } from '../../base/workerError.ts';
 import {
   type ExperimentTrial,
   type ExperimentPlan,

@@ -4,7 +4,7 @@
 // expression is in use, the worker reports progress after every block of lines, and a watchdog terminates it after 2 s without a
 // report. A second worker then repeats the unfinished block line by line, to find the line to name in the error.
 
-import { describeWorkerError } from '../../base/downloadError.ts';
+import { describeWorkerError } from '../../base/workerError.ts';
 import { WATCHDOG_TICK_INTERVAL_MS, WatchdogTimer } from '../../hosts/worker/watchdogTimer.ts';
 import type { LogSelectionRange, OversizedLogs } from './fileRanges.ts';
 import type { LoggedElectionHistory } from './replay/electionsFromLogs.ts';

@@ -93,6 +93,6 @@ function CaughtError({ error, stack, part, onRetry }: { error: unknown; stack: s
   const isMissing = isChunkLoadError(error);
   const shared = { sentence: isMissing ? words.missing : message, details: `${formatErrorWithStack(error)}\n${stack}`, words };
   const what = part === null ? words.page : words.part(part);
-  // The browser doesn't fetch a failed chunk again until the page is reloaded, so a retry wouldn't help.
+  // Not every browser fetches a failed chunk again until the page is reloaded, so only a reload is sure to help.
   return part === null || isMissing ? <ErrorPanel {...shared} what={what} /> : <ErrorPanel {...shared} what={what} onRetry={onRetry} />;
 }

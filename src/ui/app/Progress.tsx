@@ -19,14 +19,14 @@ export function WorkProgressBar() {
   const navigation = useStore(navigationStore, ({ current }) => current);
   const waitsForUser = usePageState((state) => state.codeAwaitingConsent !== null);
   if (work !== null) return <ProgressStrip {...work} />;
-  return navigation === null || waitsForUser ? null : <LoadingStrip canCancel={navigation.phase === 'download'} />;
+  return navigation === null || waitsForUser ? null : <LoadingStrip onCancel={navigation.phase === 'download' ? cancelNavigation : null} />;
 }
 
 /** A navigation that ends sooner shows no sign of loading. */
 const LOADING_DELAY_MS = 500;
 
 /** Shows that the user's choice is still loading. */
-export function LoadingStrip({ canCancel = false }: { canCancel?: boolean }) {
+export function LoadingStrip({ onCancel }: { onCancel: (() => void) | null }) {
   const { app, work } = useWords();
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {
@@ -34,17 +34,17 @@ export function LoadingStrip({ canCancel = false }: { canCancel?: boolean }) {
     return () => clearTimeout(timer);
   }, []);
   useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => canCancel && key === 'Escape' && cancelNavigation();
+    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && onCancel?.();
     window.addEventListener('keydown', onKey, { capture: true });
     return () => window.removeEventListener('keydown', onKey, { capture: true });
-  }, [canCancel]);
+  }, [onCancel]);
   if (!isSlow) return null;
   return (
     <section className={styles.loading} aria-label={app.loading}>
       <p className={styles.title} aria-hidden>
         {app.loading}
       </p>
-      {canCancel && <Button onClick={cancelNavigation}>{work.cancel}</Button>}
+      {onCancel !== null && <Button onClick={onCancel}>{work.cancel}</Button>}
       <LiveAnnouncement text={app.loading} minIntervalMs={0} />
     </section>
   );

@@ -16,7 +16,6 @@ import { useClusterState, usePage, usePageState } from '../state/PageProvider.ts
 import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, uiStore, useUiState } from '../state/uiStore.ts';
-import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { LoadingMode } from './frame/LoadingMode.tsx';
 import { FreePlay } from './freePlay/FreePlay.tsx';
 import {
@@ -101,16 +100,18 @@ const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
 /** These dialogs refer to the cluster's current state, so playback pauses while one is open. */
 const pausingDialogs: readonly (DialogName | null)[] = ['partition', 'members', 'nodeSettings', 'share', 'clip', 'marks'];
 
+const closeDialog = (): void => openDialog(null);
+
 /** Stands in for a dialog that is loading. A click closes Find, as it would once loaded, so that an early Enter can't override the click. */
 function LoadingDialog() {
   useEffect(() => {
-    const closeFind = () => uiStore.getState().dialog === 'palette' && openDialog(null);
+    const closeFind = () => uiStore.getState().dialog === 'palette' && closeDialog();
     window.addEventListener('pointerdown', closeFind);
     return () => window.removeEventListener('pointerdown', closeFind);
   }, []);
   return (
     <LazyBoundary>
-      <LoadingStrip />
+      <LoadingStrip onCancel={closeDialog} />
     </LazyBoundary>
   );
 }
@@ -127,9 +128,9 @@ function Dialogs() {
   if (name === null) return null;
   const Open = dialogs[name];
   return (
-    <RetryingSuspense fallback={<LoadingDialog />}>
-      <Open onClose={() => openDialog(null)} />
-    </RetryingSuspense>
+    <LazyBoundary key={name} fallback={<LoadingDialog />} onError={closeDialog}>
+      <Open onClose={closeDialog} />
+    </LazyBoundary>
   );
 }
 
@@ -141,7 +142,7 @@ const TEXT_FIELD_SELECTOR = 'input, textarea, [contenteditable=true]';
 /** Opens dropped or pasted data, and closes any dialog that would hide it. Returns false if there was nothing to open. */
 function open(files: RunFileActions, carried: DataTransfer): boolean {
   const some = files.openDataTransfer(carried);
-  if (some) openDialog(null);
+  if (some) closeDialog();
   return some;
 }
 
@@ -254,7 +255,6 @@ export function Shell() {
   const mode = useMode();
   const runMode = useRunMode();
   const Run = runModes[runMode];
-  const words = useWords();
   useKeyboardShortcuts();
   useUncaughtErrors();
   useEffect(() => trackBookmarks(page), [page]);
@@ -262,11 +262,9 @@ export function Shell() {
     <DropZone>
       <RetryingSuspense fallback={<LoadingMode />}>{isOverlayPageName(mode) && <OverlayPage shows={mode} />}</RetryingSuspense>
       {mode === 'room' && (
-        <ErrorBoundary part={words.app.parts.presentation}>
-          <RetryingSuspense fallback={<LoadingPresenter />}>
-            <Presenter />
-          </RetryingSuspense>
-        </ErrorBoundary>
+        <LazyBoundary fallback={<LoadingPresenter />} onError={() => setPresenting(false)}>
+          <Presenter />
+        </LazyBoundary>
       )}
       {/* Hide the run instead of unmounting it, to preserve typed text, open sections and scroll positions. */}
       <Activity mode={mode === runMode ? 'visible' : 'hidden'}>
@@ -278,9 +276,7 @@ export function Shell() {
         <DeferredParts />
       </MountWhenIdle>
       <EngineFaultAlert />
-      <ErrorBoundary part={words.app.parts.window}>
-        <Dialogs />
-      </ErrorBoundary>
+      <Dialogs />
     </DropZone>
   );
 }

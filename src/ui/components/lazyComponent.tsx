@@ -25,11 +25,26 @@ interface LazyComponent<P> extends FunctionComponent<P> {
   readonly preload: () => Promise<unknown>;
 }
 
+/**
+ * Each function lets a component that failed to load try again when it is next mounted. They wait until a `LazyBoundary` has caught
+ * the error, because React would otherwise retry for ever instead of reporting it.
+ */
+const retries: (() => void)[] = [];
+
 /** Returns a component whose code is loaded when it is first rendered. Works like `React.lazy`, but adds a `preload` method. */
 export function lazyComponent<P extends object>(load: () => Promise<ComponentType<P>>): LazyComponent<P> {
   let fetched: ComponentType<P> | null = null;
   const preload = async (): Promise<ComponentType<P>> => (fetched = await load());
-  const awaited = lazy(async () => ({ default: await preload() })) as ComponentType<P>;
+  const createLazy = () =>
+    lazy(async () => {
+      try {
+        return { default: await preload() };
+      } catch (error) {
+        retries.push(() => (awaited = createLazy()));
+        throw error;
+      }
+    }) as ComponentType<P>;
+  let awaited = createLazy();
   function Part(props: P) {
     // Keep the same component type for as long as this is mounted, because switching would discard its state.
     const [view] = useState(() => fetched ?? awaited);
@@ -63,6 +78,13 @@ export function MountWhenIdle({ children }: { children: ReactNode }) {
 /** Set after the first idle period. Only components mounted during start-up have to wait. */
 let hasBeenIdle = false;
 
+interface LazyBoundaryProps {
+  readonly fallback?: ReactNode;
+  /** Closes a part that covers the page, such as a dialog. With it, every error is reported as a notice, and not only a failed download. */
+  readonly onError?: () => void;
+  readonly children: ReactNode;
+}
+
 interface LazyBoundaryState {
   /** The error that a child threw, or null if there was none. */
   readonly error: Error | null;
@@ -72,7 +94,7 @@ interface LazyBoundaryState {
  * A Suspense and error boundary for a small, lazily loaded component. If the component's code can't be loaded, the error is
  * reported and the page continues without it. Other errors are rethrown.
  */
-export class LazyBoundary extends Component<{ fallback?: ReactNode; children: ReactNode }, LazyBoundaryState> {
+export class LazyBoundary extends Component<LazyBoundaryProps, LazyBoundaryState> {
   override state: LazyBoundaryState = { error: null };
 
   static getDerivedStateFromError(error: Error): LazyBoundaryState {
@@ -80,14 +102,16 @@ export class LazyBoundary extends Component<{ fallback?: ReactNode; children: Re
   }
 
   override componentDidCatch(error: Error): void {
-    if (isChunkLoadError(error)) reportError(error);
+    for (const retry of retries.splice(0)) retry();
+    this.props.onError?.();
+    reportError(error);
   }
 
   override render(): ReactNode {
     const { error } = this.state;
     if (error === null)
       return <RetryingSuspense fallback={<LoadingFallback>{this.props.fallback}</LoadingFallback>}>{this.props.children}</RetryingSuspense>;
-    if (isChunkLoadError(error)) return null;
+    if (isChunkLoadError(error) || this.props.onError !== undefined) return null;
     throw error;
   }
 }

@@ -1,5 +1,5 @@
 /** Fetches followed logs from the command line's server, and has a worker import each version. */
-import { describeWorkerError } from '../../../base/downloadError.ts';
+import { describeWorkerError } from '../../../base/workerError.ts';
 import { restoreEventList } from '../transfer.ts';
 import { createLogWorker } from '../logReader.ts';
 import type { CheckedLiveUpdate, LogWorkerRequest } from '../workerProtocol.ts';

@@ -50,7 +50,7 @@ export function ExploreOverview({ files, above, below }: OverviewProps) {
         ))}
       </div>
       {below}
-      <LazyBoundary>
+      <LazyBoundary key={dialog} onError={closeDialog}>
         {dialog === 'pasteLogs' && <PasteLogsDialog onOpen={files.openFiles} onClose={closeDialog} />}
         {dialog === 'followLogs' && <FollowLogsDialog onClose={closeDialog} />}
         {dialog === 'mitLab' && <MitLabDialog onChooseFiles={files.open} onClose={closeDialog} />}
