@@ -89,7 +89,7 @@ test.describe('a view’s style sheet', { tag: '@full' }, () => {
   });
 });
 
-test.describe('a dialog that can’t be downloaded', { tag: '@full' }, () => {
+test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@full' }, () => {
   const cases = [
     { place: null, failing: /^Share/, script: 'ShareView', other: /^New run/ },
     { place: 'Explore', failing: /^Paste log lines/, script: 'PasteLogsDialog', other: /^Check your MIT lab/ },
@@ -114,18 +114,24 @@ test.describe('a dialog that can’t be downloaded', { tag: '@full' }, () => {
     });
   }
 
-  test('can be cancelled while its download is stalled', async ({ page }) => {
-    const visitor = await Visitor.arrive(page);
-    await visitor.playground.elect();
-    const { release } = await holdScripts(page, (name) => name === 'ShareView');
-    await visitor.press(/^Share/);
-    const loading = page.getByRole('region', { name: 'Loading…' });
-    await visitor.press('Cancel', loading);
-    await expect(loading).toBeHidden();
-    release();
-    await visitor.playground.idle();
-    await expect(page.getByRole('dialog')).toBeHidden();
-  });
+  for (const { script, key } of [
+    { script: 'NewRunDialog', key: 'n' },
+    { script: 'Presenter', key: 'Shift+P' },
+  ]) {
+    test(`can be cancelled while its download is stalled: ${script}`, async ({ page }) => {
+      const visitor = await Visitor.arrive(page);
+      await visitor.playground.elect();
+      const { release } = await holdScripts(page, (name) => name === script);
+      await page.keyboard.press(key);
+      const loading = page.getByRole('region', { name: 'Loading…' });
+      await visitor.press('Cancel', loading);
+      await expect(loading).toBeHidden();
+      release();
+      await visitor.playground.idle();
+      await expect(page.getByRole('dialog')).toBeHidden();
+      await expect(visitor.button(/^Share/)).toBeVisible();
+    });
+  }
 });
 
 test.describe('a script that can’t be downloaded', { tag: '@full' }, () => {

@@ -1,8 +1,9 @@
-/** DOM tests of the boundary around lazily loaded parts. */
+/** DOM tests of the boundaries around lazily loaded parts. */
 import { screen } from '@testing-library/dom';
 import { useState } from 'react';
 import { expect, it, vi } from 'vitest';
 import { CHUNK_ERROR_NAME } from '../../base/downloadError.ts';
+import { ErrorBoundary } from '../../ui/app/ErrorBoundary.tsx';
 import { LazyBoundary, lazyComponent } from '../../ui/components/lazyComponent.tsx';
 import { settle } from './support/page.tsx';
 import { openViewTab } from './support/singleView.tsx';
@@ -34,5 +35,22 @@ it.each([
 
   screen.getByRole('button', { name: 'Open' }).click();
   await settle();
+  expect(screen.queryByText('Loaded')).not.toBeNull();
+});
+
+it('a panel that failed to download loads when it is opened again', async () => {
+  const load = vi.fn(() => Promise.resolve(() => <p>Loaded</p>));
+  const Panel = lazyComponent(load.mockRejectedValueOnce(Object.assign(new Error('offline'), { name: CHUNK_ERROR_NAME })));
+  const tab = await openViewTab();
+  const open = (attempt: number) =>
+    tab.show(
+      <ErrorBoundary key={attempt} part="The panel">
+        <Panel />
+      </ErrorBoundary>,
+    );
+  vi.mocked(console.error).mockImplementationOnce(() => undefined);
+  await open(1);
+  expect(screen.getByRole('alert').textContent).toContain('The panel failed.');
+  await open(2);
   expect(screen.queryByText('Loaded')).not.toBeNull();
 });

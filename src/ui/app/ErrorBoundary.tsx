@@ -4,6 +4,7 @@ import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import type { CoreUiWords } from '../../i18n/catalogue.ts';
 import { Button } from '../components/Button.tsx';
+import { forgetFailedLoads } from '../components/lazyComponent.tsx';
 import { copyToClipboard } from '../state/files.ts';
 import { isChunkLoadError } from '../../base/downloadError.ts';
 import { useWords } from '../state/language.tsx';
@@ -75,6 +76,7 @@ export class ErrorBoundary extends Component<Props, BoundaryState> {
   }
 
   override componentDidCatch(_error: unknown, info: ErrorInfo): void {
+    forgetFailedLoads();
     this.setState({ stack: info.componentStack ?? '' });
     // If the run has user code, a reload must not open it again without asking (see session/page/code/codeRuns.ts).
     if (this.props.part === undefined) dispatchEvent(new Event('drawingfailed'));

@@ -227,14 +227,23 @@ function DeferredParts() {
   );
 }
 
+const leavePresenter = (): void => setPresenting(false);
+
 /** Stands in for the presenter while it loads. Escape leaves, as it does once loaded. */
 function LoadingPresenter() {
   useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && setPresenting(false);
+    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && leavePresenter();
     window.addEventListener('keydown', onKey);
     return () => window.removeEventListener('keydown', onKey);
   }, []);
-  return <LoadingMode />;
+  return (
+    <>
+      <LoadingMode />
+      <LazyBoundary>
+        <LoadingStrip onCancel={leavePresenter} />
+      </LazyBoundary>
+    </>
+  );
 }
 
 /** The component that fills the frame in each mode of the open run. */
@@ -262,7 +271,7 @@ export function Shell() {
     <DropZone>
       <RetryingSuspense fallback={<LoadingMode />}>{isOverlayPageName(mode) && <OverlayPage shows={mode} />}</RetryingSuspense>
       {mode === 'room' && (
-        <LazyBoundary fallback={<LoadingPresenter />} onError={() => setPresenting(false)}>
+        <LazyBoundary fallback={<LoadingPresenter />} onError={leavePresenter}>
           <Presenter />
         </LazyBoundary>
       )}

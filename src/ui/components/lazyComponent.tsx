@@ -25,11 +25,15 @@ interface LazyComponent<P> extends FunctionComponent<P> {
   readonly preload: () => Promise<unknown>;
 }
 
-/**
- * Each function lets a component that failed to load try again when it is next mounted. They wait until a `LazyBoundary` has caught
- * the error, because React would otherwise retry for ever instead of reporting it.
- */
 const retries: (() => void)[] = [];
+
+/**
+ * Lets the components that failed to load try again when they are next mounted. Call it only once a boundary has caught the error,
+ * or React would retry for ever instead of reporting it.
+ */
+export function forgetFailedLoads(): void {
+  for (const retry of retries.splice(0)) retry();
+}
 
 /** Returns a component whose code is loaded when it is first rendered. Works like `React.lazy`, but adds a `preload` method. */
 export function lazyComponent<P extends object>(load: () => Promise<ComponentType<P>>): LazyComponent<P> {
@@ -102,7 +106,7 @@ export class LazyBoundary extends Component<LazyBoundaryProps, LazyBoundaryState
   }
 
   override componentDidCatch(error: Error): void {
-    for (const retry of retries.splice(0)) retry();
+    forgetFailedLoads();
     this.props.onError?.();
     reportError(error);
   }
