@@ -114,6 +114,19 @@ test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@f
     });
   }
 
+  test('Escape cancels only the stalled dialog, and not the page behind it', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await visitor.open('Explore');
+    await holdScripts(page, (name) => name === 'NewRunDialog');
+    await visitor.press(/^New run/);
+    const loading = page.getByRole('region', { name: 'Loading…' });
+    await expect(loading).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(loading).toBeHidden();
+    await visitor.playground.idle();
+    await expect(page.getByRole('heading', { name: 'What do you want to do?' })).toBeVisible();
+  });
+
   for (const { script, key } of [
     { script: 'NewRunDialog', key: 'n' },
     { script: 'Presenter', key: 'Shift+P' },

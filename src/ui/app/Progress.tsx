@@ -19,13 +19,22 @@ export function WorkProgressBar() {
   const navigation = useStore(navigationStore, ({ current }) => current);
   const waitsForUser = usePageState((state) => state.codeAwaitingConsent !== null);
   if (work !== null) return <ProgressStrip {...work} />;
-  return navigation === null || waitsForUser ? null : <LoadingStrip onCancel={navigation.phase === 'download' ? cancelNavigation : null} />;
+  return navigation === null || waitsForUser ? null : <LoadingNavigation canCancel={navigation.phase === 'download'} />;
 }
 
-/** A navigation that ends sooner shows no sign of loading. */
+function LoadingNavigation({ canCancel }: { canCancel: boolean }) {
+  useEffect(() => {
+    const onKey = ({ key }: KeyboardEvent) => canCancel && key === 'Escape' && cancelNavigation();
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
+  }, [canCancel]);
+  return <LoadingStrip onCancel={canCancel ? cancelNavigation : null} />;
+}
+
+/** A download that ends sooner shows no sign of loading. */
 const LOADING_DELAY_MS = 500;
 
-/** Shows that the user's choice is still loading. */
+/** Shows that the user's choice is still loading. The caller handles Escape. */
 export function LoadingStrip({ onCancel }: { onCancel: (() => void) | null }) {
   const { app, work } = useWords();
   const [isSlow, setSlow] = useState(false);
@@ -33,11 +42,6 @@ export function LoadingStrip({ onCancel }: { onCancel: (() => void) | null }) {
     const timer = setTimeout(() => setSlow(true), LOADING_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
-  useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && onCancel?.();
-    window.addEventListener('keydown', onKey, { capture: true });
-    return () => window.removeEventListener('keydown', onKey, { capture: true });
-  }, [onCancel]);
   if (!isSlow) return null;
   return (
     <section className={styles.loading} aria-label={app.loading}>
