@@ -25,6 +25,7 @@ interface LazyComponent<P> extends FunctionComponent<P> {
   readonly preload: () => Promise<unknown>;
 }
 
+/** For each component that failed to load, a function that replaces its `React.lazy`, which would remember the failure. */
 const retries: (() => void)[] = [];
 
 /**
@@ -84,7 +85,7 @@ let hasBeenIdle = false;
 
 interface LazyBoundaryProps {
   readonly fallback?: ReactNode;
-  /** Closes a part that covers the page, such as a dialog. With it, every error is reported as a notice, and not only a failed download. */
+  /** Closes a part that covers the page, such as a dialog. With it, other errors are handled like a failed download. */
   readonly onError?: () => void;
   readonly children: ReactNode;
 }
@@ -95,8 +96,8 @@ interface LazyBoundaryState {
 }
 
 /**
- * A Suspense and error boundary for a small, lazily loaded component. If the component's code can't be loaded, the error is
- * reported and the page continues without it. Other errors are rethrown.
+ * A Suspense and error boundary for a lazily loaded part that the page can do without. If its code can't be loaded, the error is
+ * reported and the page continues without it. Other errors are rethrown, unless `onError` is given.
  */
 export class LazyBoundary extends Component<LazyBoundaryProps, LazyBoundaryState> {
   override state: LazyBoundaryState = { error: null };
