@@ -56,6 +56,7 @@ const groups = [
     test: pathsEndingIn(
       'src/ui/app/OverlayPage.tsx',
       'src/ui/app/Notices.tsx',
+      'src/ui/app/EngineFaultAlert.tsx',
       'src/ui/app/Progress.tsx',
       'src/ui/components/OverlayParts.tsx',
       'src/ui/features/handout/Handout.tsx',

@@ -1,18 +1,15 @@
-// The top-level component once the cluster has started. It picks the mode, hosts dialogs and notices, accepts dropped and
-// pasted files, and reports failures of the simulation worker.
+// The top-level component once the cluster has started. It picks the mode, hosts dialogs and notices, and accepts dropped and
+// pasted files.
 
-import { CircleAlert } from 'lucide-react';
 import { Activity, type ComponentType, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { EngineOutage as Trouble } from '../../session/contract/pageState.ts';
 import { runAsPendingOperation } from '../../session/page/busy.ts';
-import { Button } from '../components/Button.tsx';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
 import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { useWords } from '../state/language.tsx';
-import { useClusterState, usePage, usePageState } from '../state/PageProvider.tsx';
+import { usePage } from '../state/PageProvider.tsx';
 import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, uiStore, useUiState } from '../state/uiStore.ts';
@@ -21,6 +18,7 @@ import { FreePlay } from './freePlay/FreePlay.tsx';
 import {
   startCurrentRunWatchers,
   startUpdateChecks,
+  EngineFaultAlert,
   Handout,
   LoadingStrip,
   Notices,
@@ -37,46 +35,6 @@ import {
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import styles from './Shell.module.css';
 import { useUncaughtErrors } from './useUncaughtErrors.ts';
-
-/** Shows a card when the engine has died or stopped responding, with ways to recover. The page beneath it is left unchanged. */
-function EngineFaultAlert() {
-  const trouble = usePageState((state) => state.trouble ?? null);
-  return trouble === null ? null : <EngineFaultCard trouble={trouble} />;
-}
-
-function EngineFaultCard({ trouble }: { trouble: Trouble }) {
-  const words = useWords().engine;
-  const page = usePage();
-  const events = useClusterState((state) => state.frame.eventCount);
-  const silent = trouble.is === 'silent';
-  const [reason = '', ...details] = silent ? [] : trouble.reason.split('\n');
-  return (
-    <section className={styles.card} role="alert" aria-label={words.label}>
-      <CircleAlert size={16} aria-hidden className={styles.icon} />
-      <div className={styles.text}>
-        <h2 className={styles.what}>{silent ? words.silent(trouble.seconds) : words.died}</h2>
-        {!silent && <p className={styles.reason}>{reason}</p>}
-        <p>
-          {silent && `${words.maybe} `}
-          {words.kept(events)}
-        </p>
-        {details.length > 0 && (
-          <details>
-            <summary>{words.details}</summary>
-            <pre className={styles.trace}>{details.join('\n')}</pre>
-          </details>
-        )}
-      </div>
-      <div className={styles.actions}>
-        {silent && <Button onClick={() => page.keepWaiting()}>{words.wait}</Button>}
-        <Button look="strong" onClick={() => void page.restartEngine()}>
-          {words.goBack}
-        </Button>
-        <Button onClick={() => openDialog('newRun')}>{words.newRun}</Button>
-      </div>
-    </section>
-  );
-}
 
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
@@ -218,6 +176,7 @@ function DeferredParts() {
     <>
       <RetryingSuspense>
         <Notices />
+        <EngineFaultAlert />
       </RetryingSuspense>
       <LazyBoundary>
         <Handout />
@@ -284,7 +243,6 @@ export function Shell() {
       <MountWhenIdle>
         <DeferredParts />
       </MountWhenIdle>
-      <EngineFaultAlert />
       <Dialogs />
     </DropZone>
   );

@@ -15,6 +15,7 @@ export const ComparisonMode = lazyComponent(async () => (await import('./compari
 export const OverlayPage = lazyComponent(async () => (await import('./OverlayPage.tsx')).OverlayPage);
 export const Handout = lazyComponent(async () => (await import('../features/handout/Handout.tsx')).Handout);
 export const Notices = lazyComponent(async () => (await import('./Notices.tsx')).Notices);
+export const EngineFaultAlert = lazyComponent(async () => (await import('./EngineFaultAlert.tsx')).EngineFaultAlert);
 export const WorkProgressBar = lazyComponent(async () => (await import('./Progress.tsx')).WorkProgressBar);
 export const LoadingStrip = lazyComponent(async () => (await import('./Progress.tsx')).LoadingStrip);
 export const GuidedMode = lazyComponent(async () => (await import('./guided/GuidedMode.tsx')).GuidedMode);
