@@ -38,8 +38,9 @@ export class AutopilotController {
   /** Loads the autopilot's module on demand, and starts it unless the pace has changed meanwhile. */
   async #start(pace: AutopilotFaultRate, seed: number, longestTimeoutMs: VirtualMs): Promise<void> {
     const { RandomFaultAutopilot } = await import('./randomFaultAutopilot.ts').catch((error: unknown) => {
-      // The page reports the unhandled error, and must not claim that the autopilot is on.
+      // The page reports the unhandled error, and must not play on as if the autopilot were on.
       this.setPace(null);
+      this.#page.pause();
       throw error;
     });
     if (this.#page.store.getState().autopilot === pace) this.#autopilot = new RandomFaultAutopilot(seed, pace, longestTimeoutMs);

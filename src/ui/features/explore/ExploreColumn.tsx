@@ -1,6 +1,7 @@
 // Renders Explore's text column: the heading, the cards to continue and to play with, and the display settings.
 
 import { Columns2, Plus, SquareTerminal } from 'lucide-react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ThemeChoice } from '../../../session/contract/pageState.ts';
 import { Button } from '../../components/Button.tsx';
@@ -19,12 +20,13 @@ const ContinueCards = lazyComponent(async () => (await import('./ContinueCards.t
 
 /** Renders the text column. A phone has none, and shows `head` above the sections and `rest` below them. */
 export function ExploreColumn({ only }: { only?: 'head' | 'rest' }) {
+  const [hasContinueFailed, setContinueFailed] = useState(false);
   return (
     <div className={styles.column} data-only={only}>
       {only !== 'rest' && <Heading />}
       {/* Play waits for Continue above it, so that it doesn't move from under the pointer. */}
-      <LazyBoundary>
-        {only !== 'rest' && <ContinueCards />}
+      <LazyBoundary key={String(hasContinueFailed)} onError={() => setContinueFailed(true)}>
+        {only !== 'rest' && !hasContinueFailed && <ContinueCards />}
         {only !== 'head' && <PlayCards />}
       </LazyBoundary>
       {only !== 'head' && <DisplaySettings />}
