@@ -5,6 +5,8 @@ import { writeRunLink } from '../src/session/links/link.ts';
 import { firstVisitSetup } from '../src/session/page/initialRun.ts';
 import { RUN_VERSION } from '../src/trace/run.ts';
 import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
+import { deploySite } from './support/deployedSite.ts';
+import { Playground } from './support/playground.ts';
 import { loadScriptNames, scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Page, test } from './support/test.ts';
 import { Visitor } from './support/visitor.ts';
@@ -127,6 +129,23 @@ test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@f
     await expect(page.getByRole('heading', { name: 'What do you want to do?' })).toBeVisible();
   });
 
+  test('a stalled presenter says so once, and Escape keeps the selection', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    const node = page.getByTestId(`node-${await visitor.playground.elect()}`);
+    await node.click();
+    const closeSelection = page.locator('[aria-keyshortcuts=Escape]');
+    await expect(closeSelection).toBeVisible();
+    await holdScripts(page, (name) => name === 'Presenter');
+    await page.keyboard.press('Shift+P');
+    const loading = page.getByRole('region', { name: 'Loading…' });
+    await expect(loading).toBeVisible();
+    await expect.soft(page.getByRole('main')).not.toContainText('Loading…');
+    await page.keyboard.press('Escape');
+    await expect(loading).toBeHidden();
+    await visitor.playground.idle();
+    await expect(closeSelection).toBeVisible();
+  });
+
   for (const { script, key } of [
     { script: 'NewRunDialog', key: 'n' },
     { script: 'Presenter', key: 'Shift+P' },
@@ -198,16 +217,62 @@ test.describe('a script that fails while a run is open', { tag: '@full' }, () =>
     test(`is explained, and the run continues: ${script}`, async ({ page }) => {
       const { playground, leader } = await chooseWithout(page, script, action);
       await expect(page.getByRole('alert', { name: 'Engine' })).toBeHidden();
+      await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
       await playground.takeSuggestedAction('Write x = apple');
       await playground.cluster.agreement();
       await playground.expectDicts([leader], 'x', 'apple');
     });
   }
 
-  test('leaves the autopilot off', async ({ page }) => {
+  test('leaves the autopilot off, and the run paused', async ({ page }) => {
     await chooseWithout(page, 'randomFaultAutopilot', 'Autopilot calm');
     await expect(page.getByRole('group', { name: 'Autopilot' })).toBeHidden();
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   });
+
+  test('leaves Explore’s other cards in place', async ({ page }) => {
+    const visitor = await Visitor.arrive(page);
+    await page.route(await scriptOfChunk('ContinueCards'), (route) => route.abort());
+    await visitor.open('Explore');
+    await expectAdviceInView(page);
+    await expect(visitor.button(/^The raftos lab/)).toBeVisible();
+  });
+});
+
+test.describe('Reload keeps the page open while the server is gone', { tag: '@full' }, () => {
+  for (const { where, role, key } of [
+    { where: 'a notice', role: 'status', key: 'n' },
+    { where: 'a panel', role: 'alert', key: 'o' },
+  ] as const) {
+    test(`in ${where}`, async ({ page }) => {
+      const site = await deploySite('/', '127.0.0.1');
+      const playground = await Playground.openDefault(page, site.url);
+      const leader = await playground.elect();
+      await playground.idle();
+      await site.close();
+      await playground.key(key);
+      await page.getByRole(role).getByRole('button', { name: 'Reload' }).click();
+      await expect(page.getByText(fatalErrorWords.notReloaded)).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press('Escape');
+      await expect(playground.headline).toContainText(`${leader} leads term 1`);
+    });
+  }
+});
+
+test('a dialog that throws is reported at every attempt, with details to copy', { tag: '@full' }, async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const visitor = await Visitor.arrive(page);
+  const { messages } = visitor.playground;
+  const body = 'export function NewRunDialog() { throw new Error("cosmic ray"); }';
+  await page.route(await scriptOfChunk('NewRunDialog'), (route) => route.fulfill({ body, contentType: 'text/javascript' }));
+  await page.keyboard.press('n');
+  await expect(messages).toContainText(fatalErrorWords.inPage('cosmic ray'));
+  await visitor.press('Close this message', messages);
+  await expect(messages).toHaveText('');
+  await page.keyboard.press('n');
+  await visitor.press(fatalErrorWords.copy, messages);
+  await expect(messages).toContainText(fatalErrorWords.copied);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/cosmic ray\n\s+at NewRunDialog[^]*Mozilla/);
 });
 
 test('without the engine’s script, the page says that it didn’t start', { tag: '@full' }, async ({ page }) => {

@@ -403,6 +403,25 @@ test.describe('after a script has failed to download', { tag: '@full' }, () => {
     }
   });
 
+  test('Reload waits until the site answers', async ({ page }) => {
+    const site = await deploySite('/', '127.0.0.1');
+    try {
+      const playground = await Playground.openDefault(page, site.url);
+      site.hideScripts(['NewRunDialog']);
+      site.overrideFile('favicon.svg', 'Not an image, as from a network’s login page');
+      await playground.key('n');
+      const reload = page.getByRole('button', { name: 'Reload' });
+      await reload.click();
+      await expect(playground.messages).toContainText(fatalErrorWords.notReloaded);
+      site.overrideFile('favicon.svg', null);
+      await reload.click();
+      await expect(reload).toHaveCount(0);
+      await expect(page.getByRole('button', { name: 'Learn' })).toBeVisible();
+    } finally {
+      await site.close();
+    }
+  });
+
   // A worker's failed import is recognised by its message, which differs between browsers.
   test('in the engine, the run continues, and an embed tells its host page', async ({ page }) => {
     const site = await deploySite('/', '127.0.0.1');

@@ -307,5 +307,5 @@ test('the page reports its own uncaught errors, but not those of a browser exten
     // An extension that wraps timers appears further down in the page's own stacks.
     report('cosmic ray', `${own}:1:2`, `${extension}:1:2`);
   });
-  await expect(playground.messages).toHaveText('Something in this page failed: cosmic ray');
+  await expect(playground.messages).toHaveText('Something in this page failed: cosmic rayCopy details');
 });

@@ -15,8 +15,10 @@ export const fatalErrorWords = {
   title: (what: string) => `${what}.`,
   retry: 'Try again',
   reload: 'Reload',
+  notReloaded: 'The site didn’t answer, so the page wasn’t reloaded.',
   copy: 'Copy details',
   copied: 'Details copied',
+  notCopied: 'The browser refused to copy. The details are in its console.',
   details: 'Details',
   report: (what: string) => `Raft Playground: ${what}`,
 };

@@ -120,7 +120,7 @@ it('deletes other versions only when they are unused, and keeps other sites’ c
 it('handles only the URLs of the page, its own files and the assets of any version', () => {
   const copy = deploy('1', first);
   const pathOf = (path: string) => copy.pathOf(new URL(path, scope).href);
-  expect(['', 'index.html', '?embed=1', '#v1.r.x', 'favicon.svg', 'assets/old-0.js'].map(pathOf)).toEqual([
+  expect(['', 'index.html', '?embed=1', '#v1.r.x', 'favicon.svg?1', 'assets/old-0.js'].map(pathOf)).toEqual([
     '',
     '',
     '',

@@ -3,9 +3,10 @@
 import { Component, type ErrorInfo, type ReactNode, useState } from 'react';
 import { formatErrorWithStack } from '../../base/assert.ts';
 import type { CoreUiWords } from '../../i18n/catalogue.ts';
+import { reloadIfSiteAnswers } from '../../session/offline/reload.ts';
 import { Button } from '../components/Button.tsx';
 import { forgetFailedLoads } from '../components/lazyComponent.tsx';
-import { copyToClipboard } from '../state/files.ts';
+import { copyErrorReport } from '../state/errorReport.ts';
 import { isChunkLoadError } from '../../base/downloadError.ts';
 import { useWords } from '../state/language.tsx';
 import styles from './ErrorBoundary.module.css';
@@ -23,12 +24,11 @@ export interface ErrorPanelProps {
 /** Says what failed, with buttons to retry, to reload and to copy the details for a bug report. */
 export function ErrorPanel({ what, sentence, details, words, onRetry }: ErrorPanelProps) {
   const [copied, setCopied] = useState<'copied' | 'refused' | null>(null);
-  const copy = () => {
-    const report = `${words.report(what)}\n${details ?? sentence}\n${navigator.userAgent}`;
-    copyToClipboard(report).then(
-      () => setCopied('copied'),
-      () => setCopied('refused'),
-    );
+  const copy = async () => setCopied((await copyErrorReport(what, details ?? sentence, words)) ? 'copied' : 'refused');
+  const [isUnreachable, setUnreachable] = useState(false);
+  const reload = async () => {
+    setUnreachable(false);
+    setUnreachable(!(await reloadIfSiteAnswers()));
   };
   return (
     <section className={styles.page} role="alert" aria-label={what}>
@@ -40,11 +40,12 @@ export function ErrorPanel({ what, sentence, details, words, onRetry }: ErrorPan
             {words.retry}
           </Button>
         )}
-        <Button look={onRetry === undefined ? 'strong' : 'plain'} onClick={() => location.reload()}>
+        <Button look={onRetry === undefined ? 'strong' : 'plain'} onClick={() => void reload()}>
           {words.reload}
         </Button>
-        <Button onClick={copy}>{copied === 'copied' ? words.copied : words.copy}</Button>
+        <Button onClick={() => void copy()}>{copied === 'copied' ? words.copied : words.copy}</Button>
       </div>
+      {isUnreachable && <p>{words.notReloaded}</p>}
       {details !== null && (
         <details className={styles.details} open={copied === 'refused'}>
           <summary>{words.details}</summary>

@@ -5,12 +5,13 @@ import { Check, CircleAlert, Info, X } from 'lucide-react';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Notice } from '../../session/contract/pageState.ts';
+import { reloadIfSiteAnswers } from '../../session/offline/reload.ts';
 import { type StyleAnimation, useEnterExitAnimation } from '../components/OneShotAnimation.tsx';
 import { findAnchorButton } from '../components/AnchoredPopover.tsx';
 import { Button } from '../components/Button.tsx';
 import { IconButton } from '../components/Controls.tsx';
 import { NoNextEventNotice } from '../features/transport/NoNextEventNotice.tsx';
-import { useNoticeWords } from '../state/language.tsx';
+import { useNoticeWords, useWords } from '../state/language.tsx';
 import { useLayoutState } from '../state/layoutStore.ts';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { screenStore } from '../state/mode.ts';
@@ -33,6 +34,16 @@ const icons = { info: Info, good: Check, bad: CircleAlert };
 const RISE: StyleAnimation = { styles: { opacity: ['0', '1'], transform: ['translateY(8px)', 'none'] }, seconds: 0.18 };
 const FADE: StyleAnimation = { styles: { opacity: ['1', '0'] }, seconds: 0.18 };
 
+/** Offers the reload that `text` advises, if it reports a failed download. Many features quote that advice in a notice of their own. */
+function ReloadButton({ text }: { text: string }) {
+  const { failure: words } = useWords();
+  const page = usePage();
+  const reload = async () => {
+    if (!(await reloadIfSiteAnswers())) page.notify('info', words.notReloaded);
+  };
+  return text.includes(words.missing) && <Button onClick={() => void reload()}>{words.reload}</Button>;
+}
+
 function NoticeLine({ notice }: { notice: Notice }) {
   const words = useNoticeWords();
   const page = usePage();
@@ -49,7 +60,9 @@ function NoticeLine({ notice }: { notice: Notice }) {
     <li ref={line} className={styles.notice} data-tone={notice.tone}>
       <Icon size={15} aria-hidden className={styles.icon} />
       <p className={styles.text}>{text}</p>
-      {notice.action !== null && (
+      {notice.action === null ? (
+        <ReloadButton text={text} />
+      ) : (
         <Button onClick={() => page.runNoticeAction(notice.id)}>
           {typeof notice.action === 'string' ? notice.action : words.actionLabel(notice.action)}
         </Button>

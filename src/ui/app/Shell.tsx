@@ -13,6 +13,7 @@ import { usePage } from '../state/PageProvider.tsx';
 import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
 import { trackBookmarks } from '../state/storyNavigation.ts';
 import { type DialogName, openDialog, uiStore, useUiState } from '../state/uiStore.ts';
+import { useUncaughtErrors } from '../state/uncaughtErrors.ts';
 import { LoadingMode } from './frame/LoadingMode.tsx';
 import { FreePlay } from './freePlay/FreePlay.tsx';
 import {
@@ -34,7 +35,6 @@ import {
 } from './lazyParts.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
 import styles from './Shell.module.css';
-import { useUncaughtErrors } from './useUncaughtErrors.ts';
 
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
@@ -191,13 +191,18 @@ const leavePresenter = (): void => setPresenting(false);
 /** Stands in for the presenter while it loads. Escape leaves, as it does once loaded. */
 function LoadingPresenter() {
   useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => key === 'Escape' && leavePresenter();
-    window.addEventListener('keydown', onKey);
-    return () => window.removeEventListener('keydown', onKey);
+    const onKey = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape' || uiStore.getState().dialog !== null) return;
+      // Keep the key from the page's shortcuts, which would also clear the selection.
+      event.preventDefault();
+      leavePresenter();
+    };
+    window.addEventListener('keydown', onKey, { capture: true });
+    return () => window.removeEventListener('keydown', onKey, { capture: true });
   }, []);
   return (
     <>
-      <LoadingMode />
+      <LoadingMode isLabelled={false} />
       <LazyBoundary>
         <LoadingStrip onCancel={leavePresenter} />
       </LazyBoundary>

@@ -15,6 +15,7 @@ import { changePendingOperationCount } from '../../session/page/busy.ts';
 import { whenBrowserIdle, MAX_SCRIPT_DEFERRAL_MS } from '../../session/page/idle.ts';
 import { isChunkLoadError } from '../../base/downloadError.ts';
 import { usePage } from '../state/PageProvider.tsx';
+import { reportFailedAction } from '../state/uncaughtErrors.ts';
 import { RetryingSuspense } from './RetryingSuspense.tsx';
 
 interface LazyComponent<P> extends FunctionComponent<P> {
@@ -85,7 +86,7 @@ let hasBeenIdle = false;
 
 interface LazyBoundaryProps {
   readonly fallback?: ReactNode;
-  /** Closes a part that covers the page, such as a dialog. With it, other errors are handled like a failed download. */
+  /** Closes the part, such as a dialog, or removes it. With it, other errors are handled like a failed download. */
   readonly onError?: () => void;
   readonly children: ReactNode;
 }
@@ -109,7 +110,7 @@ export class LazyBoundary extends Component<LazyBoundaryProps, LazyBoundaryState
   override componentDidCatch(error: Error): void {
     forgetFailedLoads();
     this.props.onError?.();
-    reportError(error);
+    reportFailedAction(error);
   }
 
   override render(): ReactNode {

@@ -6,12 +6,12 @@ import styles from '../Shell.module.css';
 import { Frame } from './Frame.tsx';
 import { TopBar } from './TopBar.tsx';
 
-/** Keeps the top bar on screen so that the user can go elsewhere instead of waiting. */
-export function LoadingMode() {
+/** Keeps the top bar on screen so that the user can go elsewhere instead of waiting. Omit the label beside a `LoadingStrip`. */
+export function LoadingMode({ isLabelled = true }: { isLabelled?: boolean }) {
   const { loading } = useWords().app;
   return (
     <LoadingFallback>
-      <Frame bar={<TopBar />} column={null} stage={<p className={styles.loading}>{loading}</p>} />
+      <Frame bar={<TopBar />} column={null} stage={isLabelled && <p className={styles.loading}>{loading}</p>} />
     </LoadingFallback>
   );
 }
