@@ -8,6 +8,7 @@ import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
 import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
+import { ignoreRestOfQuery } from '../state/keyboard.ts';
 import { useWords } from '../state/language.tsx';
 import { usePage } from '../state/PageProvider.tsx';
 import { type RunMode, setPresenting, useMode, useRunMode } from '../state/mode.ts';
@@ -85,8 +86,12 @@ function Dialogs() {
   }, [page, name]);
   if (name === null) return null;
   const Open = dialogs[name];
+  const onError = () => {
+    closeDialog();
+    if (name === 'palette') ignoreRestOfQuery();
+  };
   return (
-    <LazyBoundary key={name} fallback={<LoadingDialog />} onError={closeDialog}>
+    <LazyBoundary key={name} fallback={<LoadingDialog />} onError={onError}>
       <Open onClose={closeDialog} />
     </LazyBoundary>
   );

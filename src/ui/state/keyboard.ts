@@ -36,6 +36,21 @@ export function ignoreInputMethodKeys(): void {
   window.addEventListener('keydown', onKey, { capture: true });
 }
 
+/**
+ * Keeps the rest of a query from acting as shortcuts, after its field has failed to open. A click or any key that isn't
+ * typing, such as Escape, ends this. Space still plays and pauses, which doesn't change the run.
+ */
+export function ignoreRestOfQuery(): void {
+  const end = new AbortController();
+  const options = { capture: true, signal: end.signal };
+  const onKey = (event: KeyboardEvent): void => {
+    if (/^(\S|Backspace)$/.test(event.key) && !event.ctrlKey && !event.metaKey) event.preventDefault();
+    else if (!/^( |Shift|CapsLock)$/.test(event.key)) end.abort();
+  };
+  window.addEventListener('keydown', onKey, options);
+  window.addEventListener('pointerdown', () => end.abort(), options);
+}
+
 /** The shortcuts that are useful when held: moving, changing the speed, zooming, undo and redo. */
 const REPEATING_SHORTCUT = /^(Arrow|Page|Tab|[[\]+=\-zy]$)/i;
 
