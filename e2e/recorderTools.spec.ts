@@ -1,8 +1,10 @@
 /** Browser tests of the recorder's JSON and Playwright tabs, of trying seeds, and of sharing a story. */
 import { readFileSync } from 'node:fs';
+import { fatalErrorWords } from '../src/i18n/en/failure.ts';
 import { accessibilityViolationsInBothThemes } from './support/axe.ts';
 import { runGeneratedTest } from './support/generatedTest.ts';
 import { RecorderPage } from './support/recorder.ts';
+import { scriptOfChunk } from './support/scriptNames.ts';
 import { expect, type Page, test } from './support/test.ts';
 
 const elect = { until: { leader: { not: null } } };
@@ -86,6 +88,16 @@ test('the result of trying seeds outlasts a change of tab, and offers a wait', {
   await page.locator('[aria-live]', { hasText: 'If step 2 waits until it’s true, it passes with all 200 seeds.' }).waitFor();
   await recorder.press('Add the wait');
   await page.getByText('Every assertion passes with seeds 1 to 200.').waitFor();
+});
+
+test('the seeds and the JSON tab explain a failed download in their own place', { tag: '@full' }, async ({ page }) => {
+  const recorder = new RecorderPage(page);
+  for (const script of ['_virtual_sandboxScript', 'JsonTab']) await page.route(await scriptOfChunk(script), (route) => route.abort());
+  await recorder.recordWrite();
+  await recorder.press('Try 200 seeds');
+  await expect.soft(page.getByRole('status').filter({ hasText: 'seeds couldn’t be run' }).first()).toContainText(fatalErrorWords.missing);
+  await openTab(page, 'JSON');
+  await expect(page.getByRole('alert', { name: 'JSON failed' })).toContainText(fatalErrorWords.missing);
 });
 
 test('a shared recording opens as a story with its chapters and assertions', { tag: '@full' }, async ({ page }) => {

@@ -14,7 +14,7 @@ export function describesFailedImport(text: string): boolean {
 
 /** Not every browser fetches a failed script again, and an updated site has other scripts, so this asks for a reload. */
 export const DOWNLOAD_FAILED_MESSAGE =
-  'A part of this page couldn’t be fetched: there is no connection, the command that served it has stopped, or the site was updated. Wait until you’re connected, then reload the page.';
+  'A part of this page couldn’t be fetched: there is no connection, the command that served it has stopped, or the site was updated. Reconnect or restart the command, then reload.';
 
 /** Returns an error's message for the user. For a failed download, that replaces the browser's own wording. */
 export function describeError(error: unknown): string {

@@ -27,7 +27,7 @@ export const recorderToolWords = {
     cancel: 'Cancel',
     progress: 'Seeds tried',
     stopped: (tried: number) => `Stopped after ${countWithNoun(tried, 'seed')}.`,
-    failed: 'The remaining seeds couldn’t be run.',
+    failed: (reason: string | null) => `The remaining seeds couldn’t be run${reason === null ? '' : `: ${reason.replace(/\.$/, '')}`}.`,
     summary: describeSweep,
     problem: (problem: SeedProblem, count: number) => `${describeProblem(problem)} with ${countWithNoun(count, 'seed')}.`,
     tryingWaits: 'Trying it with waits…',

@@ -3,7 +3,7 @@
 import { type ComponentType, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ScenarioDocument } from '../../../trace/scenario.ts';
-import { LazyBoundary, lazyComponent } from '../../components/lazyComponent.tsx';
+import { lazyComponent } from '../../components/lazyComponent.tsx';
 import { AssertionPicker } from '../../features/recorder/AssertionPicker.tsx';
 import { PlaywrightStepLines, PlaywrightTab } from '../../features/recorder/playwright/PlaywrightTab.tsx';
 import { TrySeeds } from '../../features/recorder/seeds/TrySeeds.tsx';
@@ -74,11 +74,7 @@ function JsonPanel() {
     const { refused } = recorderStore.getState();
     return refused && words.refused(refused.reason);
   };
-  return (
-    <LazyBoundary>
-      <JsonTab scenario={scenario} onChange={change} />
-    </LazyBoundary>
-  );
+  return <JsonTab scenario={scenario} onChange={change} />;
 }
 
 function PlaywrightPanel() {

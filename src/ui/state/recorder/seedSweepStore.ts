@@ -13,11 +13,13 @@ export const SEED_COUNT = 200;
 interface SeedSweepState {
   readonly job: AbortController | null;
   readonly status: JobOutcome<unknown>['is'] | 'running' | null;
+  /** Why the job failed, if that is known. */
+  readonly error: string | null;
   readonly result: SeedSweepResult | null;
   readonly waits: SuggestedWaits | null;
 }
 
-const notStarted: SeedSweepState = { job: null, status: null, result: null, waits: null };
+const notStarted: SeedSweepState = { job: null, status: null, error: null, result: null, waits: null };
 
 export const seedSweepStore = createStore(() => notStarted);
 
@@ -41,7 +43,11 @@ export async function startSeedSweep(page: PageController): Promise<void> {
   const update = (change: Partial<SeedSweepState>): void => seedSweepStore.setState((state) => (state.job === job ? change : state));
   seedSweepStore.setState({ job, status: 'running' });
   const outcome = await startJob('seeds', { text, count: SEED_COUNT }, { signal: job.signal, onProgress: (result) => update({ result }) });
-  update({ status: outcome.is, waits: outcome.is === 'done' ? outcome.result : null });
+  update({
+    status: outcome.is,
+    error: outcome.is === 'failed' ? outcome.error : null,
+    waits: outcome.is === 'done' ? outcome.result : null,
+  });
 }
 
 function discardSeedSweep(): void {

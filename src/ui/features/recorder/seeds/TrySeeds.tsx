@@ -13,7 +13,7 @@ export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void })
   const page = usePage();
   const words = useCatalogue('recorderTools').seeds;
   const isManual = useRecording().scenario.network?.mode === 'manual';
-  const { job, status, result, waits } = useStore(seedSweepStore);
+  const { job, status, error, result, waits } = useStore(seedSweepStore);
   const failsWithOwnSeed = useRecording().results.steps.some(({ problem }) => problem !== null);
   const isRunning = status === 'running';
   const tried = result?.tried ?? 0;
@@ -24,7 +24,7 @@ export function TrySeeds({ onOpenSeed }: { onOpenSeed: (seed: number) => void })
     status === 'cancelled' && words.stopped(tried),
     !isSweeping && result !== null && words.summary(result),
     isRunning && !isSweeping && hasProblem('assertion') && words.tryingWaits,
-    (status === 'failed' || status === 'stuck') && tried < SEED_COUNT && words.failed,
+    (status === 'failed' || status === 'stuck') && tried < SEED_COUNT && words.failed(error),
   ];
   return (
     <div className={styles.seeds}>
