@@ -86,7 +86,7 @@ let hasBeenIdle = false;
 
 interface LazyBoundaryProps {
   readonly fallback?: ReactNode;
-  /** Closes the part, such as a dialog, or removes it. With it, other errors are handled like a failed download. */
+  /** Called on an error, to close or remove the part. If this is given, every error gets a notice and none is rethrown. */
   readonly onError?: () => void;
   readonly children: ReactNode;
 }

@@ -37,8 +37,8 @@ export function ignoreInputMethodKeys(): void {
 }
 
 /**
- * Keeps the rest of a query from acting as shortcuts, after its field has failed to open. A click or any key that isn't
- * typing, such as Escape, ends this. Space still plays and pauses, which doesn't change the run.
+ * Keeps the rest of a query from acting as shortcuts, after Find has failed to open. A click, or a key such as Escape that
+ * isn't part of typing, ends this. Space still plays and pauses.
  */
 export function ignoreRestOfQuery(): void {
   const end = new AbortController();
