@@ -116,19 +116,21 @@ test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@f
     });
   }
 
-  test('the rest of a query for Find doesn’t act as shortcuts', async ({ page }) => {
-    const visitor = await Visitor.arrive(page);
-    await visitor.playground.elect();
-    await page.route(await scriptOfChunk('CommandPalette'), (route) => route.abort());
-    await page.keyboard.press('ControlOrMeta+k');
-    await expectAdviceInView(page);
-    await page.keyboard.type('Autopilot');
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('n');
-    await expect(page.getByRole('dialog')).toBeVisible();
-    await visitor.playground.idle();
-    await expect(page.getByTestId(/^node-/)).toHaveCount(5);
-  });
+  for (const end of ['Escape', 'a click']) {
+    test(`the rest of a query for Find doesn’t act as shortcuts, until ${end}`, async ({ page }) => {
+      const visitor = await Visitor.arrive(page);
+      await visitor.playground.elect();
+      await page.route(await scriptOfChunk('CommandPalette'), (route) => route.abort());
+      await page.keyboard.press('ControlOrMeta+k');
+      await expectAdviceInView(page);
+      await page.keyboard.type('Autopilot');
+      await (end === 'Escape' ? page.keyboard.press(end) : visitor.press('Close this message'));
+      await page.keyboard.press('n');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await visitor.playground.idle();
+      await expect(page.getByTestId(/^node-/)).toHaveCount(5);
+    });
+  }
 
   test('Escape cancels only the stalled dialog, and not the page behind it', async ({ page }) => {
     const visitor = await Visitor.arrive(page);

@@ -1,6 +1,7 @@
 /** Browser tests of the page while offline, and while a new version of the site is deployed under an open tab. */
 import { expect, type Page, test as base } from './support/test.ts';
 import { findFullBrowser } from '../tools/browser.mjs';
+import { CHUNK_ERROR_NAME } from '../src/base/downloadError.ts';
 import { WHOLE_RAFT } from '../src/userCode/sources/wholeRaft.ts';
 import { type DeployedSite, deploySite, NON_LOCAL_HOST_ARGUMENTS } from './support/deployedSite.ts';
 import { ExperimentsPageObject, smallExperiment } from './support/experimentsPage.ts';
@@ -61,6 +62,15 @@ test.describe('for a new visitor', () => {
     await playground.idle();
     await playground.openFromLibrary(/^Figure 8/);
     await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
+  });
+
+  test('a notice’s Reload uses the offline copy while the server is gone', { tag: '@full' }, async ({ page, site }) => {
+    const playground = await Playground.openDefault(page);
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await site.close();
+    await page.evaluate((name) => reportError(Object.assign(new Error('offline'), { name })), CHUNK_ERROR_NAME);
+    await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
+    await playground.elect();
   });
 });
 
