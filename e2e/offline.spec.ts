@@ -221,7 +221,7 @@ test.describe('with service workers blocked', () => {
     await playground.key('o');
     const failure = page.getByRole('alert');
     await expect(failure).toContainText(fatalErrorWords.missing);
-    await failure.getByRole('button', { name: 'Reload' }).click();
+    await Promise.all([page.waitForEvent('load'), failure.getByRole('button', { name: 'Reload' }).click()]);
     // The reload has also reopened the library.
     await expect(page.getByRole('heading', { name: 'Library', level: 2 })).toBeVisible();
     await playground.backToRun();
