@@ -1,6 +1,13 @@
 // Configures CodeMirror for a scenario: highlighting, completion from the schema, and an error message under its line.
 
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, type CompletionSource } from '@codemirror/autocomplete';
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  type CompletionContext,
+  type CompletionResult,
+} from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, syntaxHighlighting } from '@codemirror/language';
@@ -43,10 +50,11 @@ const errorField = StateField.define({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-const schemaCompletions: CompletionSource = (context) => {
+function schemaCompletions(context: CompletionContext): CompletionResult | null {
   const found = context.explicit || context.matchBefore(/["\w]/) ? completeScenario(context.state.doc.toString(), context.pos) : null;
-  return found && { ...found, filter: false };
-};
+  // Without `update`, CodeMirror shows the old suggestions for 100 ms after each key, and ignores a click or Tab in that time.
+  return found && { ...found, filter: false, update: (_result, _from, _to, next) => schemaCompletions(next) };
+}
 
 export function createJsonExtensions(label: string): Extension {
   return [
