@@ -27,18 +27,17 @@ export function planOf(group, cores) {
 }
 
 /**
- * Splits the quick tier into two lanes that take about equally long on two cores. Each worker of Vitest or Playwright loads and
- * compiles the sources again, so each lane gets only one there. A second browser would also starve the unit tests, which would
- * then finish alone, beside an idle core.
+ * Splits the quick tier into two lanes: the unit tests, which take longest, and everything else. Each worker of Vitest or Playwright
+ * loads and compiles the sources again, so on two cores each lane gets only one. A second browser would also starve the unit tests,
+ * which would then finish alone, beside an idle core.
  * @param {Job[]} jobs
  * @param {number} cores
  * @returns {Job[][]}
  */
 function quickLanes(jobs, cores) {
-  const types = jobs.filter(({ suite }) => suite.name === 'types');
   const unit = jobs.filter(isUnit).map((job) => withArguments(job, `--maxWorkers=${Math.max(1, cores - 1)}`, QUIET));
-  const page = jobs.filter((job) => !isUnit(job) && !types.includes(job));
-  return [[...types, ...unit], page.map((job) => (job.suite.needsBrowser && cores <= 2 ? withArguments(job, '--workers=1') : job))];
+  const others = jobs.filter((job) => !isUnit(job));
+  return [unit, others.map((job) => (job.suite.needsBrowser && cores <= 2 ? withArguments(job, '--workers=1') : job))];
 }
 
 /** @param {Job} job @param {string[]} more @returns {Job} */

@@ -34,6 +34,11 @@ test('the style checks run in "check" and in "added", but not in "quick"', () =>
   expect([styleChecksIn('check'), styleChecksIn('added'), styleChecksIn('quick')]).toEqual([styleChecks, styleChecks, []]);
 });
 
+test('the unit tests have a lane of their own in the quick tier', () => {
+  const [lanes = []] = planOf('quick', 2);
+  expect(lanes.map((lane) => lane.map(({ suite }) => suite.name))).toEqual([['unit'], ['types', 'build', 'size', 'e2e']]);
+});
+
 test('the quick tier has one worker per lane on two cores, and more on four', () => {
   const workerOptions = (cores: number) =>
     planOf('quick', cores)
