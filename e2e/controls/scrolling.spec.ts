@@ -94,6 +94,14 @@ test.describe('a small laptop', { tag: '@full' }, () => {
     await playground.key('Shift+E');
     await expect.soft(page.getByRole('tab', { name: 'Fuzz test' })).toBeInViewport({ ratio: 0.99 });
     await expect.poll(() => hiddenWidth(page.getByRole('table', { name: 'Data' }))).toBe(0);
+
+    // The recorder adds three tabs. Only the longest label may be shortened.
+    await playground.find('Record', /^Record a scenario test/);
+    await expect(page.getByRole('tab')).toHaveCount(9);
+    for (const label of await page.getByRole('tab').filter({ hasNotText: 'Terminals and files' }).locator('span').all()) {
+      await expect(label).toBeInViewport({ ratio: 0.99 });
+      expect(await hiddenWidth(label), await label.innerText()).toBe(0);
+    }
   });
 
   test('has a scrollbar for the library’s sections in half of the screen', async ({ page }) => {
