@@ -264,10 +264,13 @@ test.describe('a student', () => {
     await playground.chooseFromNodeMenu(follower, 'Crash');
     await expect(sheet).toContainText(homeworkWords.task.doneEarlier);
     await sheet.getByRole('button', { name: 'Hand in' }).click();
-    await playground.key('Home');
+    const link = sheet.getByRole('textbox', { name: 'Link' });
+    await expect(link).toBeFocused();
+    const answer = await link.inputValue();
+    await page.getByRole('slider', { name: 'Playhead' }).press('Home');
     await sheet.getByRole('button', { name: homeworkWords.task.toEnd }).click();
     await expect(sheet).toContainText('your actions 2');
-    await expect(sheet.getByRole('textbox', { name: 'Link' })).toBeVisible();
+    await expect(link).toHaveValue(answer);
   });
 
   test('sees the time at which the task was passed, also after the limit', { tag: '@full' }, async ({ page }) => {
