@@ -86,8 +86,10 @@ test('the editor annotates an event’s executed lines, with keyboard and screen
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('node.vot');
   await expect(page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option')).toHaveText(['votedFor', 'votes']);
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('ControlOrMeta+z');
+  // Undo would remove only what was typed since the last pause. Tab would then reach the button in the line's error message.
+  for (const key of ['Escape', 'Shift+Home', 'Backspace']) await page.keyboard.press(key);
+  await playground.idle();
+  await expect(desk.diagnostic).toHaveCount(0);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Tab');
   await expect(page.locator('[data-editor]:focus-within')).toHaveCount(0);
