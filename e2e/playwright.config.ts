@@ -48,6 +48,8 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${port}/`,
     launchOptions: {
       args: [...browserArguments(), `--js-flags=${v8Flags.join(' ')}`],
+      // A pause after each input finds a test that passes only if it is faster than the page.
+      slowMo: Number(process.env.SLOW_INPUT ?? 0),
       ...(executablePath === null ? {} : { executablePath }),
     },
     // Block the service worker so that it caches nothing for a later visit. offline.spec.ts enables it for itself.
