@@ -92,6 +92,9 @@ test('touch targets are at least 44 px high in every view, and axe finds nothing
   for (const name of ['Logs', 'Timeline', 'Stage', 'Why']) {
     if (name === 'Why') await playground.node('S1').tap();
     else await view(page, name);
+    // The timeline loads on demand, and would be measured before its lanes exist.
+    if (name === 'Timeline') await expect(page.getByRole('button', { name: 'S1, follower in term 1' })).toBeVisible();
+    await playground.idle();
     const small = await page.locator('button:visible, select:visible, input:visible').evaluateAll((elements) =>
       elements
         .filter((element) => element.tabIndex >= 0)
