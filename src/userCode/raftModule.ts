@@ -1,12 +1,19 @@
 /** Validates loaded user code as a Raft implementation, and extracts its handlers and its initial state. */
 import { findClosestSpelling } from '../base/spelling.ts';
 import type { SerializedUserCodeValue } from '../raft/state.ts';
-import { callUserCode, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
+import { callUserCode, resetRuntimeChecks, UserCodeError, type RuntimeCheckSite } from './runtimeChecks.ts';
 import { formatAsJsLiteral } from './describeValue.ts';
 import { NotSerializableError, packUserValue, type TopLevelConstants } from './packedValue.ts';
 import { findDeclarationLines } from './declarationLines.ts';
 import { NODE_HANDLER_DOCS, NODE_API_MEMBERS } from './sources/nodeInterface.ts';
-import { type UnvalidatedUserObject, type UserFunction, type LoadedUserCode, memoizeBySource, loadUserSourceCached } from './loadCode.ts';
+import {
+  type UnvalidatedUserObject,
+  type UserFunction,
+  type LoadedUserCode,
+  LOOP_AND_CALL_BUDGET,
+  memoizeBySource,
+  loadUserSourceCached,
+} from './loadCode.ts';
 
 /** A user's complete Raft implementation: its handlers and declared state. It comes from JavaScript source or from an external program. */
 export interface UserRaftModule {
@@ -48,6 +55,8 @@ export function createRaftModule({ tree, topLevel, sites, constants }: LoadedUse
   const handlers = Object.fromEntries(names.map((name) => [name, topLevel[name] as UserFunction]));
   const lines = findDeclarationLines(tree);
   const lineOfField = (field: string): number | null => lines.get(field) ?? null;
+  // The loaded code may come from a cache, so the checks may still hold the error and the budget of other code that ran since.
+  resetRuntimeChecks(sites, LOOP_AND_CALL_BUDGET);
   const declares = 'persistentState' in topLevel || 'volatileState' in topLevel;
   const [persistent = {}, volatile = {}] = (['persistentState', 'volatileState'] as const).map((part) => {
     const declared = declares ? (topLevel[part] ?? {}) : FIGURE_2_STATE[part];

@@ -104,7 +104,8 @@ export function resetRuntimeChecks(sites: readonly RuntimeCheckSite[], budget: n
 }
 
 /**
- * Calls a function of the user's code, and converts any exception into a diagnostic with a line number.
+ * Calls a function of the user's code, and converts any exception into a diagnostic with a line number. The call shares its budget
+ * and its first error with all calls since `resetRuntimeChecks`.
  * @throws UserCodeError, and nothing else
  */
 export function callUserCode<Result>(call: (...args: never[]) => Result, ...args: unknown[]): Result {

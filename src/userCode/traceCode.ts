@@ -303,19 +303,24 @@ const traceHooks = {
   },
 };
 
-const loadTracedSource = memoizeBySource((text): LoadedUserCode => {
-  const places: InstrumentedTracePoint[] = [];
-  const outerRecorder = activeRecorder;
+/** Loads code without recording. Loading happens only in the first trace of a source, and isn't part of the traced step. */
+function withoutRecording<Loaded>(load: () => Loaded): Loaded {
+  const recorder = activeRecorder;
   activeRecorder = null;
   try {
-    return loadUserSource(text, (source) => new TracingInstrumenter(source, places), { ...traceHooks, places });
+    return load();
   } finally {
-    activeRecorder = outerRecorder;
+    activeRecorder = recorder;
   }
+}
+
+const loadTracedSource = memoizeBySource((text): LoadedUserCode => {
+  const places: InstrumentedTracePoint[] = [];
+  return withoutRecording(() => loadUserSource(text, (source) => new TracingInstrumenter(source, places), { ...traceHooks, places }));
 });
 
 const tracingLoader = {
-  raft: memoizeBySource((text) => createRaftModule(loadTracedSource(text))),
+  raft: memoizeBySource((text) => withoutRecording(() => createRaftModule(loadTracedSource(text)))),
   rule(text: string, rule: string) {
     const answer = extractUserRule(loadTracedSource(text), rule);
     return (...args: unknown[]): unknown => {
@@ -338,7 +343,7 @@ export function traceUserStep(node: Readonly<RaftNode>, input: NodeInput, rules:
   let diagnostic: Diagnostic | null = null;
   activeRecorder = activeStepObserver.current = recorder;
   consoleOutputListener.listener = (values) =>
-    recorder.add({
+    activeRecorder?.add({
       kind: 'printed',
       text: truncateText(values.map((one) => (typeof one === 'string' ? one : formatAsJsLiteral(one))).join(' '), 200),
     });
