@@ -12,6 +12,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureInstalled, giveUp } from './bootstrap.mjs';
 import { endOnSignals } from './signals.mjs';
+import { withPageSnapshots } from './testRunner/pageSnapshots.mjs';
 import { planOf } from './testRunner/plan.mjs';
 import { prepareSuite } from './testRunner/prerequisites.mjs';
 import { ProgressDisplay } from './testRunner/progress.mjs';
@@ -110,7 +111,10 @@ async function run({ suite, args }) {
   if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output, { args, isFull }) ?? '');
   const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput } : {}) });
   progress.running.delete(suite.name);
-  if (single === undefined && finished.results.some(isFailed)) progress.print(failureText(finished));
+  if (single === undefined && finished.results.some(isFailed)) {
+    const text = failureText(finished);
+    progress.print(process.env.CI === undefined ? text : withPageSnapshots(text));
+  }
   progress.print(suiteLine(finished));
   runs.push(finished);
 }
