@@ -34,3 +34,10 @@ it.each([
   expect(first?.handlers).toEqual(['onElectionTimeout']);
   expect(first).toEqual(trace());
 });
+
+it('records what a handler prints, also in the trace that loads the source', () => {
+  const source = editReferenceRaft('  node.currentTerm += 1;\n', "  console.log('electing');\n  node.currentTerm += 1;\n");
+  const node = new UserCodeRun(source).observe('S1').node as RaftNode;
+  const marks = traceUserStep(node, { kind: 'campaign', now: 0 })?.marks;
+  expect(marks?.filter(({ kind }) => kind === 'printed')).toMatchObject([{ text: 'electing' }]);
+});
