@@ -9,7 +9,7 @@ const MAX_LINES = 150;
 const MAX_LINE_LENGTH = 200;
 
 /**
- * Inserts the page's accessibility tree below each of the first lines that name an error context file.
+ * Inserts the page's accessibility tree below the `Error Context:` line of a failed test, for at most `MAX_SNAPSHOTS` tests.
  * @param {string} output of Playwright's list reporter
  */
 export function withPageSnapshots(output) {
