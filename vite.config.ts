@@ -18,8 +18,9 @@ import {
 import { sandboxPlugin } from './tools/sandbox.mjs';
 import { plainExportsPlugin } from './tools/plainExports.mjs';
 import { unitTestSequence } from './tools/testOrder.mjs';
+import { DOM_TEST_FOLDER } from './tools/testRunner/suites.mjs';
 
-const DOM_TESTS = 'src/testing/dom/**/*.test.{ts,tsx}';
+const DOM_TESTS = `${DOM_TEST_FOLDER}/**/*.test.{ts,tsx}`;
 
 export default defineConfig({
   define: { 'import.meta.env.PLAYGROUND_VERSION': JSON.stringify(packageFile.version) },

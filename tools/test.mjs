@@ -46,14 +46,14 @@ process.stdout.on('error', () => process.exit(1));
 
 await ensureInstalled();
 const group = after !== undefined ? 'added' : which === 'check' ? 'check' : isFull ? 'full' : 'quick';
-const plan = single === undefined ? planOf(group, availableParallelism()) : [[[{ suite: single, args: extra }]]];
+const plan = single === undefined ? planOf(group, availableParallelism()) : [[{ suite: single, args: extra }]];
 const progress = new ProgressDisplay();
 
 /** The environment of each suite that can run. @type {Map<Suite, Record<string, string>>} */
 const environments = new Map();
 /** @type {import('./browser.mjs').MissingBrowser[]} */
 const missingBrowsers = [];
-for (const { suite } of plan.flat(2)) {
+for (const { suite } of plan.flat()) {
   const { env, missing, canRun } = await prepareSuite(suite, isFull, (line) => progress.print(line));
   missingBrowsers.push(...missing);
   if (canRun) environments.set(suite, { ...env, ...(isFull ? { FULL: '1' } : {}) });
@@ -62,13 +62,11 @@ for (const { suite } of plan.flat(2)) {
 const started = performance.now();
 /** @type {import('./testRunner/runSuite.mjs').SuiteRun[]} */
 const runs = [];
-for (const lanes of plan) {
-  await Promise.all(
-    lanes.map(async (lane) => {
-      for (const job of lane) await run(job);
-    }),
-  );
-}
+await Promise.all(
+  plan.map(async (lane) => {
+    for (const job of lane) await run(job);
+  }),
+);
 progress.stop();
 
 /** @type {TestResult[]} */
@@ -98,9 +96,10 @@ process.stdout.write(`\n${[...lines, ...listFailedTests(counted), totalLine(coun
 process.exitCode = counted.some(isFailed) ? 1 : 0;
 
 /** A single suite shows its output as it comes. Of several, only one that fails shows it. @param {import('./testRunner/plan.mjs').Job} job */
-async function run({ suite, args }) {
+async function run({ suite, args, label }) {
   const env = environments.get(suite);
   if (env === undefined) return;
+  const labelled = { ...suite, ...label };
   let [output, failuresShown] = ['', 0];
   const onOutput = (/** @type {string} */ text) => {
     output = text;
@@ -108,9 +107,9 @@ async function run({ suite, args }) {
     for (const line of failures.slice(failuresShown)) progress.print(`  ✘ ${line}`);
     failuresShown = failures.length;
   };
-  if (single === undefined) progress.running.set(suite.name, () => suite.framework?.progress(output, { args, isFull }) ?? '');
-  const finished = await runSuite(suite, { args, env, ...(single === undefined ? { onOutput } : {}) });
-  progress.running.delete(suite.name);
+  if (single === undefined) progress.running.set(labelled.name, () => suite.framework?.progress(output, { args, isFull }) ?? '');
+  const finished = { ...(await runSuite(suite, { args, env, ...(single === undefined ? { onOutput } : {}) })), suite: labelled };
+  progress.running.delete(labelled.name);
   if (single === undefined && finished.results.some(isFailed)) {
     const text = failureText(finished);
     progress.print(process.env.CI === undefined ? text : withPageSnapshots(text));

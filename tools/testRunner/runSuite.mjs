@@ -1,6 +1,7 @@
 // Runs one suite's program and collects its results, its output and its times.
 
 import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +31,7 @@ import { isFailed, withExitCode } from './tally.mjs';
 export async function runSuite(suite, { args, env, onOutput }) {
   const reports = join(cacheFolder, 'reports');
   mkdirSync(reports, { recursive: true });
-  const reportFile = join(reports, `${suite.name}-${process.pid}.json`);
+  const reportFile = join(reports, `${suite.name}-${randomUUID()}.json`);
   const reporting = suite.framework?.reportTo(reportFile);
   const tests = suite.tests === undefined || fileArguments(args).length > 0 ? [] : [suite.tests];
   const stream = onOutput === undefined ? 'inherit' : 'pipe';

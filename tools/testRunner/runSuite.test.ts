@@ -34,3 +34,15 @@ it.skipIf(process.platform === 'win32')('after SIGINT, the runner exits only whe
   const { stdout, status } = spawnSync(process.execPath, ['--input-type=module', '-e', runner], { encoding: 'utf8' });
   expect({ stdout, status }).toEqual({ stdout: 'program\nrunner\n', status: 130 });
 });
+
+it('two runs of one suite at the same time write different reports', async () => {
+  const unit = suites.find(({ name }) => name === 'unit') ?? expect.unreachable();
+  const reportFiles = new Set<string>();
+  const reportTo = (file: string) => {
+    reportFiles.add(file);
+    return { args: [], env: {} };
+  };
+  const suite = { ...unit, command: ['--version'], framework: { ...(unit.framework ?? expect.unreachable()), reportTo } };
+  await Promise.all([1, 2].map(() => runSuite(suite, { args: [], env: {}, onOutput: () => undefined })));
+  expect(reportFiles.size).toBe(2);
+});

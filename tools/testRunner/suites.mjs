@@ -46,6 +46,10 @@ function pathsIn(folder) {
   return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path));
 }
 
+/** The folder of Vitest's project `dom`. Every other unit test belongs to the project `node`. */
+export const DOM_TEST_FOLDER = 'src/testing/dom';
+
+const projectOf = (/** @type {string} */ path) => (path.startsWith(join(DOM_TEST_FOLDER, '/')) ? 'dom' : 'node');
 const isTestFile = (/** @type {string} */ path) => /\.test\.tsx?$/.test(path);
 const isFullOnlyFile = (/** @type {string} */ path) => /\.full\.test\./.test(path);
 
@@ -56,7 +60,9 @@ const vitest = {
   results: resultsOfVitest,
   // A file's line names its project, as `|dom|` or, with colours, between spaces.
   progress: (output, { args, isFull }) => {
-    const total = args.filter(isTestFile).length || unitTestFiles().filter((path) => isFull || !isFullOnlyFile(path)).length;
+    const inTier = unitTestFiles().filter((path) => isFull || !isFullOnlyFile(path));
+    const inProject = inTier.filter((path) => args.includes(`--project=${projectOf(path)}`));
+    const total = args.filter(isTestFile).length || inProject.length || inTier.length;
     return `${countOf(output, /^ [✓❯↓] [| ]\w+[| ] \S+ \(\d+ test/gm)} of ${total} files`;
   },
   failures: (output) => linesOf(output, /^ ❯ [| ]\w+[| ] (\S+ \(\d+ test.*\)).*\n/gm),

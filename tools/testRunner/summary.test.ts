@@ -35,10 +35,17 @@ test('progress counts finished files and tests, and names those that failed', ()
   expect(progressOf('e2e', e2e)).toEqual(['2 of 9 tests', ['[mobile] › b (2s)']]);
 });
 
+const totalOf = (isFull: boolean, ...args: string[]) => Number(/of (\d+)/.exec(String(progressOf('unit', '', { args, isFull })[0]))?.[1]);
+
 test('the progress total includes full-only test files only in the full tier', () => {
-  const totalOf = (isFull: boolean) => Number(/of (\d+)/.exec(String(progressOf('unit', '', { args: [], isFull })[0]))?.[1]);
   expect(totalOf(false)).toBeGreaterThan(100);
   expect(totalOf(true)).toBeGreaterThan(totalOf(false));
+});
+
+test('the progress total counts only the files of the selected project', () => {
+  const [node, dom] = [totalOf(false, '--project=node'), totalOf(false, '--project=dom')];
+  expect(node + dom).toBe(totalOf(false));
+  expect(dom).toBeLessThan(node);
 });
 
 test('the summary names at most ten failed tests, each on one line', () => {
