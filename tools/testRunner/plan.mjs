@@ -55,7 +55,7 @@ function quickLanes(unit, others, cores) {
  * @returns {Job[]}
  */
 function splitByEnvironment(job) {
-  const label = { name: 'dom', what: 'unit tests of the page, in a simulated DOM' };
+  const label = { name: 'unit (DOM)', what: 'the page, in a simulated browser' };
   return [withArguments(job, '--project=node'), { ...withArguments(job, '--project=dom'), label }];
 }
 

@@ -39,7 +39,7 @@ test('the style checks run in "check" and in "added", but not in "quick"', () =>
 test('in the quick tier, the unit tests have a lane of their own, and on two cores so do the DOM tests', () => {
   const lanesOn = (cores: number) => planOf('quick', cores).map((lane) => lane.map(({ suite, label }) => (label ?? suite).name));
   const others = ['types', 'build', 'size', 'e2e'];
-  expect(lanesOn(2)).toEqual([['unit'], ['dom'], others]);
+  expect(lanesOn(2)).toEqual([['unit'], ['unit (DOM)'], others]);
   expect(lanesOn(4)).toEqual([['unit'], others]);
 });
 
