@@ -64,6 +64,17 @@ test.describe('for a new visitor', () => {
     await expect(page.getByRole('region', { name: 'Story' })).toContainText('Figure 8');
   });
 
+  test('the speaker notes open from the offline copy while the server is gone', { tag: '@full' }, async ({ page, site }) => {
+    await page.goto('./#lesson=figure-8&at=1');
+    await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Three leaders, one after the other');
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await site.close();
+    await page.keyboard.press('Shift+P');
+    await expect(page.getByRole('region', { name: 'Slide' })).toContainText('Three leaders, one after the other');
+    const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
+    await expect(notes.getByRole('main')).toContainText('Three leaders, one after the other');
+  });
+
   test('a notice’s Reload uses the offline copy while the server is gone', { tag: '@full' }, async ({ page, site }) => {
     const playground = await Playground.openDefault(page);
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);

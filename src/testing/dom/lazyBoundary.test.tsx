@@ -3,7 +3,8 @@ import { screen } from '@testing-library/dom';
 import { useState } from 'react';
 import { expect, it, vi } from 'vitest';
 import { CHUNK_ERROR_NAME } from '../../base/downloadError.ts';
-import { ErrorBoundary } from '../../ui/app/ErrorBoundary.tsx';
+import { fatalErrorWords } from '../../i18n/en/failure.ts';
+import { ErrorBoundary, ErrorPanel } from '../../ui/app/ErrorBoundary.tsx';
 import { LazyBoundary, lazyComponent } from '../../ui/components/lazyComponent.tsx';
 import { settle } from './support/page.tsx';
 import { openViewTab } from './support/singleView.tsx';
@@ -53,4 +54,15 @@ it('a panel that failed to download loads when it is opened again', async () => 
   expect(screen.getByRole('alert').textContent).toContain('The panel failed.');
   await open(2);
   expect(screen.queryByText('Loaded')).not.toBeNull();
+});
+
+it('an error panel opens its details if the browser refuses to copy them', async () => {
+  await (await openViewTab()).show(<ErrorPanel what="It failed" sentence="Why." details="cosmic ray" words={fatalErrorWords} />);
+  const details = screen.getByText('cosmic ray').closest('details');
+  expect(details?.open).toBe(false);
+  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new Error('denied'));
+  screen.getByRole('button', { name: 'Copy details' }).click();
+  await settle();
+  expect(details?.open).toBe(true);
+  expect(screen.queryByRole('button', { name: 'Details copied' })).toBeNull();
 });

@@ -1,6 +1,6 @@
 /** DOM tests of the notices about errors that no error boundary catches. */
 import { screen } from '@testing-library/dom';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import { loadChunk } from '../../session/page/chunkLoading.ts';
 import { openPage, settle, settleAfter } from './support/page.tsx';
@@ -18,4 +18,15 @@ it('keeps the notice about a script that failed to load when another run opens, 
   await settleAfter(page.newRun({ ...firstVisitSetup, seed: 2 }));
   expect(notices()).toContain('couldn’t be fetched');
   expect(notices()).not.toContain('cosmic ray');
+});
+
+it('says where an error’s details are if the browser refuses to copy them', async () => {
+  await openPage();
+  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new Error('denied'));
+  dispatchEvent(Object.assign(new Event('unhandledrejection'), { reason: new Error('cosmic ray') }));
+  await settle();
+  screen.getByRole('button', { name: 'Copy details' }).click();
+  await settle();
+  expect(notices()).toContain('The browser refused to copy. The details are in its console.');
+  expect(notices()).not.toContain('Details copied');
 });
