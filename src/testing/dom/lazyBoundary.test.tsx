@@ -60,7 +60,8 @@ it('an error panel opens its details if the browser refuses to copy them', async
   await (await openViewTab()).show(<ErrorPanel what="It failed" sentence="Why." details="cosmic ray" words={fatalErrorWords} />);
   const details = screen.getByText('cosmic ray').closest('details');
   expect(details?.open).toBe(false);
-  vi.spyOn(Clipboard.prototype, 'writeText').mockRejectedValueOnce(new Error('denied'));
+  // oxlint-disable-next-line no-restricted-properties -- the test makes the browser refuse to copy
+  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new Error('denied'));
   screen.getByRole('button', { name: 'Copy details' }).click();
   await settle();
   expect(details?.open).toBe(true);

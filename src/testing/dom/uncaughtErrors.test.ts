@@ -22,7 +22,8 @@ it('keeps the notice about a script that failed to load when another run opens, 
 
 it('says where an error’s details are if the browser refuses to copy them', async () => {
   await openPage();
-  vi.spyOn(Clipboard.prototype, 'writeText').mockRejectedValueOnce(new Error('denied'));
+  // oxlint-disable-next-line no-restricted-properties -- the test makes the browser refuse to copy
+  vi.spyOn(navigator.clipboard, 'writeText').mockRejectedValueOnce(new Error('denied'));
   dispatchEvent(Object.assign(new Event('unhandledrejection'), { reason: new Error('cosmic ray') }));
   await settle();
   screen.getByRole('button', { name: 'Copy details' }).click();
