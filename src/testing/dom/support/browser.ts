@@ -77,6 +77,8 @@ Object.defineProperty(navigator, 'locks', { value: locks });
 
 Object.assign(globalThis, {
   Path2D: Object,
+  // Vitest closes the window at the end, and happy-dom would warn that a script may not.
+  close: () => undefined,
   requestIdleCallback: (callback: () => void) => setTimeout(callback),
   reportError: (error: unknown) => dispatchEvent(new ErrorEvent('error', { error })),
 });
