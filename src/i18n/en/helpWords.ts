@@ -26,12 +26,14 @@ export const helpWords = {
     squares: ['The squares are a node’s log.', 'Each is one entry. The filled ones are committed.'],
     entries: ['This message carries entries.', 'The leader is copying its log to another node.'],
     request: ['A diamond asks for a vote.', 'The reply comes back with a tick or a cross.'],
+    vote: ['A diamond with a tick is a vote.', 'A candidate needs votes from a majority.'],
     heartbeat: ['A dot is a heartbeat.', 'It says that the leader is still there. A hollow dot is the reply.'],
+    reply: ['A hollow dot is a reply.', 'It says yes to a heartbeat, to entries or to another request.'],
     cut: ['This line is a cut.', 'Messages can’t cross it. Drag its end to move it.'],
-    link: ['A line is a network link.', 'Click it to cut it.'],
+    link: ['A line is a network link.', 'Click it for the option to cut it.'],
     cell: ['A box is an entry in a log.', 'It has the colour of the term in which it was written.'],
     time: ['This is the run so far.', 'Drag it to go back in time.'],
-  },
+  } satisfies Record<string, [title: string, detail: string]>,
   pointer: 'Pointer',
   /** Each pointer gesture and its effect. */
   gestures: [

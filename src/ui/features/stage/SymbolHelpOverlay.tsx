@@ -5,37 +5,17 @@
 import { Dialog } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import { runAfterNextPaint } from '../../../session/page/animationFrameLoop.ts';
-import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import { Button, Kbd } from '../../components/Button.tsx';
 import { preventAutoFocus } from '../../state/focus.ts';
 import { useLazyDialogWords } from '../../state/language.tsx';
 import { pointerPositionIn } from '../../state/highlights.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { useClusterState, usePageState } from '../../state/PageProvider.tsx';
-import type { Box } from '../../viz/geometry.ts';
+import { type Box, boxAround, boxesOverlap, type Point } from '../../viz/geometry.ts';
 import { type Callout, placeCallouts, CALLOUT_SIZE } from '../../viz/labels/callouts.ts';
+import { type HelpSymbol, helpSymbols } from './helpSymbols.ts';
 import styles from './SymbolHelpOverlay.module.css';
 
-type HelpSymbol = keyof LazyDialogWords['help']['marks'];
-
-/** For each symbol, most important first: the selector that finds it, and where the line ends, as a fraction of the element's width. */
-const marks: readonly (readonly [HelpSymbol, selector: string, across: number])[] = [
-  ['computer', '[data-mark=computer]', 1],
-  ['term', '[data-mark=term]', 1],
-  ['leader', '[data-form=leader] [data-mark=disc]', 0.85],
-  ['oldLeader', '[data-form=oldLeader] [data-mark=disc]', 0.85],
-  ['candidate', '[data-form=candidate] [data-mark=disc]', 1],
-  ['crashed', '[data-form=crashed] [data-mark=disc]', 1],
-  ['timer', '[data-mark=timer]', 0],
-  ['squares', '[data-mark=squares]', 0],
-  ['entries', '[data-message][data-kind=entries] circle', 0.5],
-  ['request', '[data-message][data-kind=request] circle', 0.5],
-  ['heartbeat', '[data-message][data-kind=heartbeat] circle', 0.5],
-  ['cut', '[data-handle] circle', 0.5],
-  ['link', '[data-link][data-cut=none]', 0.5],
-  ['cell', '[role=gridcell][data-index]', 0.9],
-  ['time', '[data-mark=time]', 0.25],
-];
 const MAX_CALLOUTS = 8;
 
 export function SymbolHelpOverlay({ onClose }: { onClose: () => void }) {
@@ -123,17 +103,21 @@ function measureCallouts(sheet: HTMLElement): Callout<HelpSymbol>[] {
       const to = pointerPositionIn(sheet, { clientX: right, clientY: bottom });
       return right === 0 ? [] : [{ left: from.x, top: from.y, right: to.x, bottom: to.y }];
     });
-  const found = marks
+  const messages = boxes('[data-focus=message]');
+  // A line that ends on a message would seem to name the message, and not the link under it.
+  const isFree = (point: Point): boolean => !messages.some((message) => boxesOverlap(message, boxAround(point, 1)));
+  const found = helpSymbols
     .map(([mark, selector, across]) => ({
       mark,
       at: boxes(selector, isInScrollView)
         .slice(-10)
-        .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 })),
+        .map(({ left, top, right, bottom }) => ({ x: left + across * (right - left), y: (top + bottom) / 2 }))
+        .filter((point) => mark !== 'link' || isFree(point)),
     }))
     .filter(({ at }) => at.length > 0);
   return placeCallouts(found.slice(0, MAX_CALLOUTS), {
     page: { left: 4, top: 48, right: sheet.clientWidth - 4, bottom: sheet.clientHeight - 4 },
-    marks: boxes('[data-focus=node], [data-focus=message]'),
+    marks: [...boxes('[data-focus=node]'), ...messages],
     rest: boxes('[data-link], [role=grid], [role=table], [data-mark=time], svg text, h2, h2 + p, button'),
   });
 }
