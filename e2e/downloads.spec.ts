@@ -255,6 +255,16 @@ test.describe('a script that fails while a run is open', { tag: '@full' }, () =>
   });
 });
 
+test('a script that fails while a dialog is open is reported in the dialog, with Reload', { tag: '@full' }, async ({ page }) => {
+  await page.route(await scriptOfChunk('gifEncoder'), (route) => route.abort());
+  const visitor = await Visitor.arrive(page);
+  await visitor.playground.elect();
+  for (const name of [/^Share/, 'Make a clip…', 'Save GIF']) await visitor.press(name);
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByText(fatalErrorWords.missing)).toBeInViewport({ ratio: 1 });
+  await Promise.all([page.waitForEvent('load'), visitor.press('Reload', dialog)]);
+});
+
 test.describe('Reload keeps the page open while the server is gone', { tag: '@full' }, () => {
   for (const { where, role, key } of [
     { where: 'a notice', role: 'status', key: 'n' },

@@ -3,6 +3,7 @@ import { screen } from '@testing-library/dom';
 import { expect, it, vi } from 'vitest';
 import { firstVisitSetup } from '../../session/page/initialRun.ts';
 import { loadChunk } from '../../session/page/chunkLoading.ts';
+import { chooseFromFind, clickIn } from './support/input.ts';
 import { openPage, settle, settleAfter } from './support/page.tsx';
 
 const notices = (): string => screen.getByRole('status', { name: 'Messages' }).textContent;
@@ -30,4 +31,21 @@ it('says where an error’s details are if the browser refuses to copy them', as
   await settle();
   expect(notices()).toContain('The browser refused to copy. The details are in its console.');
   expect(notices()).not.toContain('Details copied');
+});
+
+it('shows an error inside the dialog that was open when it happened, and leaves earlier ones behind it', async () => {
+  await openPage();
+  const fail = async (message: string) => {
+    dispatchEvent(Object.assign(new Event('unhandledrejection'), { reason: new Error(message) }));
+    await settle();
+  };
+  await fail('earlier');
+  await chooseFromFind('Show keyboard shortcuts');
+  await fail('cosmic ray');
+  const dialog = screen.getByRole('dialog');
+  expect(dialog.textContent).toContain('failed: cosmic ray');
+  expect(dialog.textContent).not.toContain('failed: earlier');
+
+  await clickIn(dialog, 'Close this message');
+  expect(screen.getByRole('dialog').textContent).not.toContain('cosmic ray');
 });

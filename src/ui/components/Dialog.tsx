@@ -1,10 +1,12 @@
 /** The modal dialog used throughout the page, with a title, a scrolling body and an optional row of buttons. */
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useWords } from '../state/language.tsx';
 import { preventAutoFocus } from '../state/focus.ts';
+import { usePageState } from '../state/PageProvider.tsx';
 import { IconButton } from './Controls.tsx';
+import { NoticeLine } from './NoticeLine.tsx';
 import { focusPopup } from './popupFocus.ts';
 import styles from './Dialog.module.css';
 
@@ -67,9 +69,21 @@ export function Dialog({ title, detail, onClose, children, footer, width = 520, 
           <div className={styles.body} {...(textOnly ? { tabIndex: 0, role: 'region', 'aria-label': title } : {})}>
             {children}
           </div>
+          <NewNotices />
           {footer !== undefined && <footer className={styles.foot}>{footer}</footer>}
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
+  );
+}
+
+/** Repeats the notices that arrive while the dialog is open. It covers the page's own list, and keeps the keyboard from reaching it. */
+function NewNotices() {
+  const notices = usePageState((state) => state.notices);
+  const [earlier] = useState(notices);
+  return (
+    <ul aria-live="polite" className={styles.notices}>
+      {notices.map((notice) => !earlier.includes(notice) && <NoticeLine key={notice.id} notice={notice} />)}
+    </ul>
   );
 }

@@ -8,7 +8,7 @@ import { runAsPendingOperation } from '../../../session/page/busy.ts';
 import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { loadWords } from '../../state/language.tsx';
 import { isPageIdle } from '../App.tsx';
-import { noticeText } from '../noticeText.ts';
+import { noticeText } from '../../components/noticeText.ts';
 
 /** Resolves when the page has finished starting and has no pending work. It doesn't wait for playback to stop. */
 export function waitUntilIdle({ store }: PageController): Promise<void> {

@@ -8,7 +8,7 @@ import { firstVisitSetup } from '../../../session/page/initialRun.ts';
 import { fatalErrorWords } from '../../../i18n/en/failure.ts';
 import { openUrlHash } from '../routes/routes.ts';
 import { App } from '../App.tsx';
-import { noticeText } from '../noticeText.ts';
+import { noticeText } from '../../components/noticeText.ts';
 import { parseEmbedOptions } from '../../state/embed/embedOptions.ts';
 import { loadWords } from '../../state/language.tsx';
 import { Embed, type EmbedOpenResult } from './Embed.tsx';

@@ -2,7 +2,7 @@
 
 import { Download, Play, Square } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { describeError } from '../../../../base/downloadError.ts';
+import { describeError, isChunkLoadError } from '../../../../base/downloadError.ts';
 import { assertDefined } from '../../../../base/assert.ts';
 import { TimelineBuilder } from '../../../../session/facts/timeline/timelineBuilder.ts';
 import type { SavedRun } from '../../../../session/contract/engineProtocol.ts';
@@ -13,6 +13,7 @@ import { downloadBlob, runFileName } from '../../../state/files.ts';
 import { useAllWords, useLazyDialogWords, useWords } from '../../../state/language.tsx';
 import { useMode } from '../../../state/mode.ts';
 import { usePage } from '../../../state/PageProvider.tsx';
+import { reportFailedAction } from '../../../state/uncaughtErrors.ts';
 import type { Theme } from '../picture/OffscreenImageContent.tsx';
 import { CLIP_FORMATS, type ClipFormat, type ClipVideoFormat, findVideoFormat } from './clipFormats.ts';
 import {
@@ -177,7 +178,14 @@ function useClipExport(run: SavedRun, end: number, views: ClipViews) {
     setPercent(null);
     setOutcome(null);
   }, []);
-  const fail = useCallback((error: unknown) => setOutcome({ text: words.failed(describeError(error)), failed: true }), [words]);
+  const fail = useCallback(
+    (error: unknown) => {
+      // The notice about a failed download has the Reload button that it needs.
+      if (isChunkLoadError(error)) reportFailedAction(error);
+      else setOutcome({ text: words.failed(describeError(error)), failed: true });
+    },
+    [words],
+  );
   useEffect(() => {
     const created = new ClipRenderer(run, end, views, firstWords);
     setRenderer(created);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { noticeDurationMs } from './Notices.tsx';
+import { noticeDurationMs } from './NoticeLine.tsx';
 
 const notice = { tone: 'info', action: null } as const;
 
