@@ -1,8 +1,9 @@
 /** Browser tests of the legend, which labels the symbols that are on screen. */
+import { assertDefined } from '../src/base/assert.ts';
 import { helpWords } from '../src/i18n/en/helpWords.ts';
-import { CALLOUT_SIZE } from '../src/ui/viz/labels/callouts.ts';
+import { TEXT_CALLOUT } from '../src/ui/viz/labels/callouts.ts';
 import { Playground } from './support/playground.ts';
-import { expect, type Page, test } from './support/test.ts';
+import { expect, type Locator, type Page, test } from './support/test.ts';
 
 type HelpSymbol = keyof typeof helpWords.marks;
 
@@ -42,7 +43,7 @@ test('the legend labels each of its symbols at some moment of a run', { tag: '@f
     await openLegend(page);
     const labels = legendOf(page).getByRole('listitem');
     for (const symbol of present) {
-      await expect(labels.filter({ hasText: helpWords.marks[symbol][0] })).toHaveCSS('height', `${CALLOUT_SIZE.height}px`);
+      await expect(labels.filter({ hasText: helpWords.marks[symbol][0] })).toHaveCSS('height', `${TEXT_CALLOUT.height}px`);
       // A line that ended in the centre would hide what tells messages apart.
       expect(await distanceToMessage(page, symbol), symbol).toBeGreaterThan(5);
       labelled.add(symbol);
@@ -64,10 +65,12 @@ test('the legend labels each of its symbols at some moment of a run', { tag: '@f
 
   await cluster.step({ propose: { to: await cluster.leader(), set: ['x', 'apple'] } });
   await cluster.step({ run: 8 });
-  await expectLabels(['entries']);
+  await expectLabels(['entries', 'client']);
   await cluster.agreement();
   await playground.key('Shift+L');
-  await expectLabels(['cell']);
+  await playground.key('Shift+T');
+  await expectLabels(['cell', 'lanes']);
+  await playground.key('Shift+T');
   await playground.key('Shift+L');
   await expectLabels(['squares']);
   await cluster.step({
@@ -79,7 +82,15 @@ test('the legend labels each of its symbols at some moment of a run', { tag: '@f
   await expectLabels(['cut']);
   await cluster.until(({ leaders }) => leaders.length === 2);
   await cluster.step({ crash: 'S1' });
-  await expectLabels(['oldLeader', 'crashed']);
+  await expectLabels(['oldLeader', 'crashed', 'lost']);
+
+  const leader = await cluster.leader();
+  await cluster.write('y', 'pear', { to: leader });
+  await cluster.step({ compact: { node: leader } });
+  await cluster.step({ heal: true });
+  await cluster.until(({ inFlight }) => inFlight.some(({ type }) => type === 'InstallSnapshot'));
+  await cluster.step({ run: 8 });
+  await expectLabels(['snapshot']);
   expect([...labelled].toSorted()).toEqual(Object.keys(helpWords.marks).toSorted());
 });
 
@@ -94,4 +105,24 @@ test('the label of a link never points at a message', { tag: '@full' }, async ({
   // The only link's middle is under the vote request.
   await expect(legendOf(page)).toContainText(helpWords.marks.request[0]);
   await expect(legendOf(page)).not.toContainText(helpWords.marks.link[0]);
+});
+
+test('the stage and the time bar respond while the legend is open, and other controls only close it', async ({ page }) => {
+  const playground = await Playground.openDefault(page);
+  const leader = await playground.elect();
+  const pressOn = async (target: Locator) => {
+    const { x, y, width, height } = assertDefined(await target.boundingBox(), 'the target’s box');
+    await openLegend(page);
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await expect(legendOf(page)).toBeHidden();
+    await playground.idle();
+  };
+
+  await pressOn(page.getByRole('button', { name: 'Partition the network' }));
+  await expect(page.locator('[data-handle]')).toHaveCount(0);
+  await pressOn(playground.node(leader).locator('[data-mark=disc]'));
+  await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
+  const { time } = await playground.cluster.now();
+  await pressOn(page.locator('[data-mark=time]'));
+  expect((await playground.cluster.now()).time).toBeLessThan(time);
 });

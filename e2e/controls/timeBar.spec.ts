@@ -152,7 +152,7 @@ test('slow playback skips a wait, and the leader’s knowledge and the help open
   });
   await test.step('the help on the marks', async () => {
     const help = page.getByRole('dialog', { name: 'What the marks mean' });
-    for (const target of [button(help, /^Close/), help, button(help, /^All keys/)]) {
+    for (const target of [button(help, /^Close/), help.getByRole('listitem').first(), button(help, /^More help/)]) {
       await page.keyboard.press('?');
       await target.click();
       await expect(help).toBeHidden();

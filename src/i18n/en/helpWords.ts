@@ -12,7 +12,7 @@ export const helpWords = {
   title: 'How this page works',
   detail: 'Every node runs all of Raft in its own worker. The same seed, cluster and actions always give the same run.',
   marksTitle: 'What the marks mean',
-  allKeys: 'All keys',
+  more: 'More help',
   close: 'Close',
   /** A title and an explanation for each kind of mark in the picture. */
   marks: {
@@ -30,6 +30,10 @@ export const helpWords = {
     heartbeat: ['A dot is a heartbeat.', 'It says that the leader is still there. A hollow dot is the reply.'],
     reply: ['A hollow dot is a reply.', 'It says yes to a heartbeat, to entries or to another request.'],
     cut: ['This line is a cut.', 'Messages can’t cross it. Drag its end to move it.'],
+    lost: ['A red cross is a lost message.', 'Its sender isn’t told.'],
+    snapshot: ['This message sends a snapshot.', 'It stands in for entries that the leader has discarded.'],
+    client: ['This is a client.', 'It sends a request to a node and waits for the answer.'],
+    lanes: ['Each row is one node over time.', 'It’s thick while the node leads. Slanted lines are messages.'],
     link: ['A line is a network link.', 'Click it for the option to cut it.'],
     cell: ['A box is an entry in a log.', 'It has the colour of the term in which it was written.'],
     time: ['This is the run so far.', 'Drag it to go back in time.'],
@@ -51,8 +55,9 @@ export const helpWords = {
   kept: 'This browser has the whole page, so it also works offline.',
   reading: 'Reading the picture',
   readings: [
-    'A node’s shape shows its role. Its number and its colour show its term.',
+    'A leader’s disc is filled, a candidate’s is dashed, and a follower’s is hollow. A node’s number and its colour show its term.',
     'A filled entry is committed. An outlined one is on disk, and a dashed one is only in memory. Stripes mark an entry or a leader that will be replaced. Red marks a lost message, a crash or a broken property.',
+    'In the timeline, a node’s row is thick while it leads, and dashed while it is a candidate. A triangle marks an election timeout, and a slanted line is a message.',
   ],
 };
 

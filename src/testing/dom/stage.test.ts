@@ -210,6 +210,6 @@ it('labels nodes, entries in flight and requests, and leads from the help on sym
   expect(nameOf(screen.getByTestId('client-S2'))).toBe('Client of S2: 2 earlier, waiting; b = 1, waiting; c = 1, waiting');
 
   await user.keyboard('?');
-  await clickIn(dialog(), /^All keys/);
+  await clickIn(dialog(), /^More help/);
   expect(textOf(dialog())).toContain('Draw a line across the stage to cut the links that it crosses.');
 });

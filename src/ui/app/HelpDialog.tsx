@@ -11,12 +11,29 @@ import styles from './HelpDialog.module.css';
 
 const groups: readonly PageActionGroup[] = ['time', 'nodes', 'network', 'page'];
 
-/** Explains the keyboard shortcuts, the pointer gestures and how to read the cluster diagram. */
+/** Explains how to read the cluster diagram, the pointer gestures and, last because a phone has no use for them, the keyboard shortcuts. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { help, actions: words } = useLazyDialogWords();
   return (
     <Dialog title={help.title} detail={help.detail} onClose={onClose} width={760} textOnly>
       <div className={styles.columns}>
+        <section className={styles.group}>
+          <h3>{help.reading}</h3>
+          {help.readings.map((reading) => (
+            <p key={reading}>{reading}</p>
+          ))}
+        </section>
+        <section className={styles.group}>
+          <h3>{help.pointer}</h3>
+          <dl className={styles.pointer}>
+            {help.gestures.map(({ what, sentence }) => (
+              <div key={what}>
+                <dt>{what}</dt>
+                <dd>{sentence}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
         {groups.map((group) => (
           <section key={group} className={styles.group}>
             <h3>{words.groups[group]}</h3>
@@ -34,25 +51,10 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
             </dl>
           </section>
         ))}
+        <OfflineSection className={styles.group} />
         <section className={styles.group}>
-          <h3>{help.pointer}</h3>
-          <dl className={styles.pointer}>
-            {help.gestures.map(({ what, sentence }) => (
-              <div key={what}>
-                <dt>{what}</dt>
-                <dd>{sentence}</dd>
-              </div>
-            ))}
-          </dl>
-        </section>
-        <section className={styles.group}>
-          <h3>{help.reading}</h3>
-          {help.readings.map((reading) => (
-            <p key={reading}>{reading}</p>
-          ))}
           <p>{help.version(String(import.meta.env.PLAYGROUND_VERSION))}</p>
         </section>
-        <OfflineSection className={styles.group} />
       </div>
     </Dialog>
   );

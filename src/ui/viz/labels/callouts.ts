@@ -15,8 +15,17 @@ import {
   overlapArea,
 } from '../geometry.ts';
 
-/** The size in px of a callout, a box in the help overlay that names a symbol on screen. */
-export const CALLOUT_SIZE = { width: 232, height: 68 } as const;
+/** A callout's size, and the lengths to try for its pointer line, in px. */
+interface CalloutShape {
+  readonly width: number;
+  readonly height: number;
+  readonly distances: readonly number[];
+}
+
+/** A box with the symbol's description. */
+export const TEXT_CALLOUT: CalloutShape = { width: 232, height: 68, distances: [40, 90, 150, 230, 320] };
+/** A number that refers to a list, where boxes with text would hide the symbols. */
+export const NUMBER_CALLOUT: CalloutShape = { width: 20, height: 20, distances: [8, 16, 28, 44] };
 
 /** A positioned callout: the symbol that it names, its box and its pointer line. */
 export interface Callout<Mark> {
@@ -34,17 +43,20 @@ interface CalloutSpace {
 }
 
 const DIRECTIONS = 16;
-const DISTANCES = [40, 90, 150, 230, 320];
 
 /**
  * Places one callout (an explanatory label) for each symbol of a diagram, in order, next to the best of the positions `at` where
  * that symbol appears. A callout for which there is no room is omitted.
  */
-export function placeCallouts<Mark>(wanted: readonly { mark: Mark; at: readonly Point[] }[], space: CalloutSpace): Callout<Mark>[] {
+export function placeCallouts<Mark>(
+  wanted: readonly { mark: Mark; at: readonly Point[] }[],
+  space: CalloutSpace,
+  shape = TEXT_CALLOUT,
+): Callout<Mark>[] {
   const callouts: Callout<Mark>[] = [];
   for (const { mark, at } of wanted) {
     const [best] = at
-      .flatMap((point) => candidatesAround(mark, point))
+      .flatMap((point) => candidatesAround(mark, point, shape))
       .filter((spot) => boxAreaOutsideBounds(spot.box, space.page) < 1 && callouts.every((other) => areApart(spot, other)))
       .map((spot) => ({ spot, cost: costOf(spot, callouts, space) }))
       .sort((a, b) => a.cost - b.cost);
@@ -53,13 +65,13 @@ export function placeCallouts<Mark>(wanted: readonly { mark: Mark; at: readonly 
   return callouts;
 }
 
-function candidatesAround<Mark>(mark: Mark, a: Point): Callout<Mark>[] {
-  return DISTANCES.flatMap((reach) =>
+function candidatesAround<Mark>(mark: Mark, a: Point, { width, height, distances }: CalloutShape): Callout<Mark>[] {
+  return distances.flatMap((reach) =>
     Array.from({ length: DIRECTIONS }, (_, i) => {
       const angle = (2 * Math.PI * i) / DIRECTIONS;
-      const left = Math.round(a.x + Math.cos(angle) * (reach + CALLOUT_SIZE.width / 2) - CALLOUT_SIZE.width / 2);
-      const top = Math.round(a.y + Math.sin(angle) * (reach + CALLOUT_SIZE.height / 2) - CALLOUT_SIZE.height / 2);
-      const box = { left, top, right: left + CALLOUT_SIZE.width, bottom: top + CALLOUT_SIZE.height };
+      const left = Math.round(a.x + Math.cos(angle) * (reach + width / 2) - width / 2);
+      const top = Math.round(a.y + Math.sin(angle) * (reach + height / 2) - height / 2);
+      const box = { left, top, right: left + width, bottom: top + height };
       const b = { x: Math.min(box.right, Math.max(left, a.x)), y: Math.min(box.bottom - 6, Math.max(top + 6, a.y)) };
       return { mark, box, line: { a, b } };
     }),
