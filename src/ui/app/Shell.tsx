@@ -1,11 +1,10 @@
-// The top-level component once the cluster has started. It picks the mode, hosts dialogs and notices, and accepts dropped and
-// pasted files.
+// The top-level component once the cluster has started. It picks the mode, and hosts dialogs and notices.
 
-import { Activity, type ComponentType, type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { Activity, type ComponentType, useEffect } from 'react';
 import { runAsPendingOperation } from '../../session/page/busy.ts';
 import { LazyBoundary, lazyComponent, MountWhenIdle } from '../components/lazyComponent.tsx';
 import { RetryingSuspense } from '../components/RetryingSuspense.tsx';
-import { type RunFileActions, useRunFiles } from './useRunFiles.ts';
+import { DropZone } from './DropZone.tsx';
 import { Stage } from '../features/stage/Stage.tsx';
 import { isOverlayPageName } from '../state/address/historyEntry.ts';
 import { ignoreRestOfQuery } from '../state/keyboard.ts';
@@ -35,7 +34,6 @@ import {
   RecorderMode,
 } from './lazyParts.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
-import styles from './Shell.module.css';
 
 // Each dialog is loaded when it is first opened, to keep the initial bundle small.
 const dialogs: Record<DialogName, ComponentType<{ onClose: () => void }>> = {
@@ -94,76 +92,6 @@ function Dialogs() {
     <LazyBoundary key={name} fallback={<LoadingDialog />} onError={onError}>
       <Open onClose={closeDialog} />
     </LazyBoundary>
-  );
-}
-
-const carriesFiles = (event: DragEvent) => event.dataTransfer.types.includes('Files');
-
-/** Elements that handle pasting themselves. */
-const TEXT_FIELD_SELECTOR = 'input, textarea, [contenteditable=true]';
-
-/** Opens dropped or pasted data, and closes any dialog that would hide it. Returns false if there was nothing to open. */
-function open(files: RunFileActions, carried: DataTransfer): boolean {
-  const some = files.openDataTransfer(carried);
-  if (some) closeDialog();
-  return some;
-}
-
-function usePaste(files: RunFileActions): void {
-  useEffect(() => {
-    const onPaste = (event: ClipboardEvent) => {
-      const inField = event.target instanceof Element && event.target.closest(TEXT_FIELD_SELECTOR) !== null;
-      if (event.defaultPrevented || inField || event.clipboardData === null) return;
-      if (open(files, event.clipboardData)) event.preventDefault();
-    };
-    window.addEventListener('paste', onPaste);
-    return () => window.removeEventListener('paste', onPaste);
-  }, [files]);
-}
-
-/** Opens the files named by `raft-playground FILE…`. The query parameter `handed` signals that there are some. */
-function useCliFiles(files: RunFileActions): void {
-  const page = usePage();
-  const { notHanded } = useWords().files;
-  useEffect(() => {
-    if (!new URLSearchParams(location.search).has('handed')) return;
-    import('./routes/cliFiles.ts')
-      .then(({ openCliFiles }) => openCliFiles(page, files.openFiles))
-      .catch(() => page.notify('bad', notHanded));
-  }, [files, page, notHanded]);
-}
-
-/** Lets the user drop files anywhere on the page, or paste a file or a document's text. */
-function DropZone({ children }: { children: ReactNode }) {
-  const { drop } = useWords().app;
-  const files = useRunFiles();
-  const [over, setOver] = useState(false);
-  usePaste(files);
-  useCliFiles(files);
-  // `dragenter` on a child fires before `dragleave` on its parent, so count the nesting depth.
-  const depth = useRef(0);
-  const settle = (change: number) => {
-    depth.current = change === 0 ? 0 : depth.current + change;
-    setOver(depth.current > 0);
-  };
-  return (
-    <div
-      className={styles.zone}
-      onDragEnter={(event) => carriesFiles(event) && settle(1)}
-      onDragLeave={(event) => carriesFiles(event) && settle(-1)}
-      onDragOver={(event) => carriesFiles(event) && event.preventDefault()}
-      onDrop={(event) => {
-        if (!carriesFiles(event)) return;
-        settle(0);
-        // A nested view has already handled the drop.
-        if (event.isDefaultPrevented()) return;
-        event.preventDefault();
-        open(files, event.dataTransfer);
-      }}
-    >
-      {children}
-      {over && <p className={styles.overlay}>{drop}</p>}
-    </div>
   );
 }
 

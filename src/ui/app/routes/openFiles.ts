@@ -10,7 +10,7 @@ import { findSubmissions } from '../../../session/homework/submissions.ts';
 import { isPng, extractRunFromImage } from '../../../session/links/runInImage.ts';
 import { SAVED_RUN_TEXT_PATTERN, parseSavedRun } from '../../../session/page/storage/parseSavedRun.ts';
 import { openRunWithView } from '../../../session/page/savedView.ts';
-import { openUrlHash } from './routes.ts';
+import { isKnownUrlHash, openUrlHash } from './routes.ts';
 import { importedLogsStore } from '../../state/importedLogs/importedLogsStore.ts';
 import { importLogFiles, prepareLogImport } from '../../state/importedLogs/importLogFiles.ts';
 import { gradeAnswerFiles } from '../../state/homework/openHomework.ts';
@@ -26,7 +26,7 @@ export type FileOpener = (isCurrent: () => boolean) => unknown;
 
 /**
  * Recognises a single code file; or the first file if it is an image, a saved run or an experiment; or else all files as homework
- * answers or as logs. `name` is the first file's name, for messages.
+ * answers, a link or logs. `name` is the first file's name, for messages.
  */
 export async function findNonScenarioOpener(page: PageController, files: readonly File[], name: string): Promise<FileOpener | null> {
   const [first] = files;
@@ -38,6 +38,7 @@ export async function findNonScenarioOpener(page: PageController, files: readonl
     (await savedRunOpener(page, first, name)) ??
     (await experimentOpener(page, first, name)) ??
     (await answersOpener(page, files)) ??
+    (await linkOpener(page, first)) ??
     (await logsOpener(page, files)) ??
     labReportOpener(page, files)
   );
@@ -100,6 +101,15 @@ async function answersOpener(page: PageController, files: readonly File[]): Prom
     };
   }
   return null;
+}
+
+/** Size in bytes above which a text isn't taken for a link. */
+const MAX_LINK_BYTES = 2_000_000;
+
+/** A link opens on this page whichever site it names, because its fragment holds all of its content. */
+async function linkOpener(page: PageController, file: File): Promise<FileOpener | null> {
+  const hash = file.size > MAX_LINK_BYTES ? undefined : /^https?:\/\/[^\s#]+(#\S+)$/.exec((await readFileText(file)).trim())?.[1];
+  return hash !== undefined && isKnownUrlHash(hash) ? (isCurrent) => openUrlHash(page, hash, isCurrent) : null;
 }
 
 /** Size in bytes above which a file can't be an experiment. */

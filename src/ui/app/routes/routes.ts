@@ -66,6 +66,10 @@ const routes: readonly Route[] = [
   route('story', builtInRunAddress, (page, { id, at }) => openBuiltInRunAt(page, id, at)),
 ];
 
+export function isKnownUrlHash(hash: string): boolean {
+  return routes.some(({ match }) => match(hash) !== null);
+}
+
 /**
  * Opens what `hash` names and shows its mode. Returns true if that succeeded and the page has a run, which an experiment alone
  * doesn't provide. On failure the current run stays open, and a notice explains why, unless the hash names nothing at all.
