@@ -86,8 +86,10 @@ export const faultInjectionWords = {
     leaderInMajority: 'Leader in the majority',
     isolateLeader: 'Isolate the leader',
     everybodyAlone: 'All nodes alone',
-    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }) =>
-      `${have} of ${of}, ${majority ? 'a majority' : 'no majority'}`,
+    down: 'down',
+    /** `running` counts only the group's voters that aren't down. */
+    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }, running = { have, majority }) =>
+      `${have} of ${of}, ${running.majority ? 'a majority' : majority ? `but only ${running.have} running: no majority` : 'no majority'}`,
   },
 };
 

@@ -36,3 +36,16 @@ test('counts a group’s voters and whether they are a majority', () => {
   expect(countPartitionGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
   expect(countPartitionGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });
+
+test('nodes that are down go to the minority, on whichever side the leader is', () => {
+  const groups = (side: 'majority' | 'minority', down: string[]) =>
+    listPartitionGroups(nodes, partitionAroundLeader(nodes, 'S1', side, nodes, down));
+  expect(groups('majority', ['S2'])).toEqual([
+    ['S1', 'S3', 'S4'],
+    ['S2', 'S5'],
+  ]);
+  expect(groups('minority', ['S4'])).toEqual([
+    ['S1', 'S4'],
+    ['S2', 'S3', 'S5'],
+  ]);
+});

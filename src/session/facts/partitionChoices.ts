@@ -10,20 +10,22 @@ export function buildIsolatingPartition(nodes: readonly NodeId[], center: NodeId
 
 /**
  * Splits the cluster in two, so that the leader's side has a majority or a minority of the voters. That side is filled with the
- * voters that follow the leader in cluster order.
+ * voters that follow the leader in cluster order. Those that are `down` go to the minority first, so that the majority can work.
  */
 export function partitionAroundLeader(
   nodes: readonly NodeId[],
   leader: NodeId,
   side: 'majority' | 'minority',
   voters: readonly NodeId[] = nodes,
+  down: readonly NodeId[] = [],
 ): PartitionAssignment {
   const majority = Math.floor(voters.length / 2) + 1;
   // The minority side gets as many voters as possible. In a cluster of one or two, it is just the leader.
   const wanted = side === 'majority' ? majority : Math.max(1, voters.length - majority);
   const start = Math.max(0, voters.indexOf(leader));
   const around = [...voters.slice(start), ...voters.slice(0, start)];
-  const chosen = new Set([leader, ...around.slice(0, wanted)]);
+  const rank = (node: NodeId): number => (node === leader ? 0 : down.includes(node) === (side === 'minority') ? 1 : 2);
+  const chosen = new Set([leader, ...around.toSorted((a, b) => rank(a) - rank(b)).slice(0, wanted)]);
   return Object.fromEntries(nodes.map((node) => [node, chosen.has(node) ? 0 : 1]));
 }
 

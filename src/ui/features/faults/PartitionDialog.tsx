@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { type PartitionAssignment, partitionFromCuts, listPartitionGroups } from '../../../session/facts/partitionGroups.ts';
 import { buildIsolatingPartition, countPartitionGroupVoters, partitionAroundLeader } from '../../../session/facts/partitionChoices.ts';
 import { currentLeader } from '../../../session/facts/clusterFacts.ts';
+import { displayedClusterMembership } from '../../../session/facts/members/memberFacts.ts';
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { SegmentedControl } from '../../components/Controls.tsx';
@@ -12,7 +13,7 @@ import styles from './PartitionDialog.module.css';
 
 const GROUP_LETTERS = 'ABCDEFGHI';
 
-function PartitionPresets({ set }: { set: (assignment: PartitionAssignment) => void }) {
+function PartitionPresets({ down, set }: { down: readonly string[]; set: (assignment: PartitionAssignment) => void }) {
   const words = useAllWords().faults.partition;
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
@@ -22,10 +23,10 @@ function PartitionPresets({ set }: { set: (assignment: PartitionAssignment) => v
   const around = (make: (leader: string) => PartitionAssignment) => () => leader !== null && set(make(leader));
   return (
     <div className={styles.shortcuts}>
-      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'minority', voters))}>
+      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'minority', voters, down))}>
         {words.leaderInMinority}
       </Button>
-      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'majority', voters))}>
+      <Button disabledReason={reason} onClick={around((id) => partitionAroundLeader(nodes, id, 'majority', voters, down))}>
         {words.leaderInMajority}
       </Button>
       <Button disabledReason={reason} onClick={around((id) => buildIsolatingPartition(nodes, id))}>
@@ -44,12 +45,14 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
   const words = useAllWords().faults.partition;
   const nodes = useClusterState((state) => state.frame.nodes.map((node) => node.id), 'shallow');
   const leader = useClusterState((state) => currentLeader(state.frame)?.id ?? null);
-  const voters = useClusterState((state) => state.frame.nodes[0]?.config.voters ?? [], 'shallow');
+  const voters = useClusterState((state) => displayedClusterMembership(state.frame).config.voters, 'shallow');
+  const down = useClusterState((state) => state.frame.nodes.flatMap(({ id, status }) => (status === 'down' ? [id] : [])), 'shallow');
   // While a lesson asks for a prediction, hide which group has a majority: that may be the answer.
   const asked = useClusterState((state) => state.frame.hidesConclusions === true);
   const enough = useClusterState((state) => state.frame.enough);
   const [assignment, setAssignment] = useState(() => partitionFromCuts(nodes, cluster.store.getState().frame.cuts));
   const groups = listPartitionGroups(nodes, assignment);
+  const count = (members: readonly string[]) => countPartitionGroupVoters(members, voters, enough === undefined ? {} : { enough });
   const options = nodes.slice(0, GROUP_LETTERS.length).map((_, i) => ({ value: String(i), label: GROUP_LETTERS[i] ?? '' }));
   const apply = () => {
     void cluster.command(groups.length < 2 ? { type: 'heal', links: null } : { type: 'partition', groups });
@@ -78,12 +81,13 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
         </>
       }
     >
-      <PartitionPresets set={setAssignment} />
+      <PartitionPresets down={down} set={setAssignment} />
       <ul className={styles.nodes}>
         {nodes.map((id) => (
           <li key={id} className={styles.node}>
             <span className={styles.name}>
               <strong>{id}</strong> {id === leader && <span className={styles.role}>{words.leader}</span>}
+              {down.includes(id) && <span className={styles.role}>{words.down}</span>}
             </span>
             <SegmentedControl
               label={words.groupOf(id)}
@@ -99,9 +103,7 @@ export function PartitionDialog({ onClose }: { onClose: () => void }) {
           <li key={members.join()}>
             <span className={styles.members}>{members.join(' ')}</span>
             {!asked && (
-              <span className={styles.role}>
-                {words.verdict(countPartitionGroupVoters(members, voters, enough === undefined ? {} : { enough }))}
-              </span>
+              <span className={styles.role}>{words.verdict(count(members), count(members.filter((id) => !down.includes(id))))}</span>
             )}
           </li>
         ))}
