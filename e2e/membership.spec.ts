@@ -119,3 +119,17 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await workers(3);
   });
 });
+
+test('the leader’s refusal is in view in the Members dialog, below nine nodes', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const playground = await Playground.open(page, { nodes: 9 });
+  const leader = await playground.elect();
+  const dialog = page.getByRole('dialog', { name: /Members/ });
+  for (const node of ['S7', 'S8', 'S9'].filter((id) => id !== leader).slice(0, 2)) {
+    await expect(dialog).toBeHidden();
+    await playground.key('m');
+    await dialog.getByRole('listitem').filter({ hasText: node }).getByRole('radio', { name: 'Out' }).click();
+    await dialog.getByRole('button', { name: 'Propose' }).click();
+  }
+  await expect(dialog.getByRole('alert')).toBeInViewport({ ratio: 0.9 });
+});

@@ -253,3 +253,13 @@ test('a dropped clip is said to contain no run', { tag: '@full' }, async ({ page
     await expect(playground.messages).toContainText('A GIF or a video doesn’t contain a run.');
   }
 });
+
+test('a picture can’t be saved while its width is invalid', { tag: '@full' }, async ({ page }) => {
+  await FreePlayPage.open(page, { nodes: 3 });
+  await page.keyboard.press('Shift+S');
+  const picture = page.getByRole('region', { name: 'Picture' });
+  const save = picture.getByRole('button', { name: 'Save' });
+  await expect(save).toBeEnabled();
+  await picture.getByRole('textbox', { name: 'Width' }).fill('abc');
+  await expect(save).toBeDisabled();
+});

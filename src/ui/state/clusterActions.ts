@@ -105,12 +105,12 @@ export async function addNode(page: PageController, cluster: ClusterHandle): Pro
 
 /**
  * Shows one notice for all nodes outside the configuration, with a button to add them. The notice is dismissed as soon as that
- * set of nodes changes.
+ * set of nodes changes. The dialog *Members* lists them itself.
  */
 function suggestMembership(page: PageController, cluster: ClusterHandle): void {
   const outside = nonMembersOf(cluster);
   const [first, ...more] = outside;
-  if (first === undefined) return;
+  if (first === undefined || uiStore.getState().dialog === 'members') return;
   page.notify(
     'info',
     { kind: 'outside', nodes: outside },

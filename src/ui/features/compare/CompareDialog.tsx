@@ -45,7 +45,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
 /** Lets the user choose the options and known Raft bugs in which the second cluster of a side-by-side comparison differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
-  const { compare, options: optionWords } = useLazyDialogWords();
+  const { compare, options: optionWords, run } = useLazyDialogWords();
   const { forms } = useAllWords();
   const words = compare.dialog;
   const { setup } = page.first.store.getState();
@@ -65,7 +65,8 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
     };
     void page.compare(change);
   };
-  const why = remarks.errors.length > 0 ? words.notValid : differing.length + fixed.length === 0 ? words.nothingDiffers : null;
+  const invalid = remarks.errors.length;
+  const why = invalid > 0 ? words.notValid : differing.length + fixed.length === 0 ? words.nothingDiffers : null;
   return (
     <Dialog
       title={words.title}
@@ -74,7 +75,9 @@ export function CompareDialog({ onClose }: { onClose: () => void }) {
       width={560}
       footer={
         <>
-          <p className={styles.told}>{words.differs([...differing.map(({ key }) => optionWords.table[key].label), ...fixed])}</p>
+          <p className={styles.told} data-wrong={invalid > 0 || undefined}>
+            {invalid > 0 ? run.broken(invalid) : words.differs([...differing.map(({ key }) => optionWords.table[key].label), ...fixed])}
+          </p>
           <Button onClick={onClose}>{words.cancel}</Button>
           <Button look="strong" disabledReason={why} onClick={start}>
             {words.start}

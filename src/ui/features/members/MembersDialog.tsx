@@ -25,6 +25,8 @@ import styles from './MembersDialog.module.css';
 
 const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
 
+const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+
 /**
  * Lets the user make each node a voter, a learner or a non-member, and proposes all of that as one membership change. Previews
  * the steps of the change, and shows the reason if the leader refuses it.
@@ -110,7 +112,7 @@ export function MembersDialog({ onClose }: { onClose: () => void }) {
       </ul>
       <PlanView plan={plan} option={membership} />
       {refused !== null && (
-        <p role="alert" className={styles.refused}>
+        <p ref={scrollIntoView} role="alert" className={styles.refused}>
           <RichTextView text={words.refused(refused)} />
         </p>
       )}

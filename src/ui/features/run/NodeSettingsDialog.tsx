@@ -33,7 +33,7 @@ function NodeSettingsForm({ node, onClose }: { node: NodeFrame; onClose: () => v
   const cluster = useCluster();
   const {
     options: optionWords,
-    run: { fields },
+    run: { fields, broken },
   } = useLazyDialogWords();
   const words = optionWords.ofNode;
   const shared = useClusterState((state) => state.setup.cluster);
@@ -76,6 +76,7 @@ function NodeSettingsForm({ node, onClose }: { node: NodeFrame; onClose: () => v
       width={560}
       footer={
         <>
+          {errors.length > 0 && <p className={styles.broken}>{broken(errors.length)}</p>}
           <Button onClick={onClose}>{words.cancel}</Button>
           <Button look="strong" disabledReason={disabledReason} onClick={() => void restart()}>
             {words.restart(id)}

@@ -121,6 +121,7 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
     },
     [width, run, describe],
   );
+  const isReady = picture !== null && parseWidth(choice) !== null;
   const showFailure = (otherwise: string) => (error: unknown) =>
     setStatusText(error instanceof CanvasBlockedError ? words.canvasBlocked : otherwise);
   const save = (): void => {
@@ -142,11 +143,11 @@ export function ImageExport({ link, held, parts }: ImageExportProps) {
       <div className={styles.sides}>
         <ImageSettingsForm choice={choice} onChange={change} height={picture?.height ?? null} />
         <div className={styles.buttons}>
-          <Button icon={<Download size={14} />} disabled={picture === null} onClick={save}>
+          <Button icon={<Download size={14} />} disabled={!isReady} onClick={save}>
             {words.save}
           </Button>
           {'ClipboardItem' in window && (
-            <Button icon={<Copy size={14} />} disabled={picture === null} onClick={copy}>
+            <Button icon={<Copy size={14} />} disabled={!isReady} onClick={copy}>
               {words.copy}
             </Button>
           )}
