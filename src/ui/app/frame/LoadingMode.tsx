@@ -2,7 +2,7 @@
 
 import { LoadingFallback } from '../../components/lazyComponent.tsx';
 import { useWords } from '../../state/language.tsx';
-import styles from '../Shell.module.css';
+import styles from './LoadingMode.module.css';
 import { Frame } from './Frame.tsx';
 import { TopBar } from './TopBar.tsx';
 
