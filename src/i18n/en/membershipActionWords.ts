@@ -18,7 +18,8 @@ export const membershipActionWords = {
   handOverTitle: 'Leadership transfer (dissertation §3.10)',
   handOverFrom: (id: NodeId) => `Hand over from ${id}`,
   /** `behind` is the number of entries that the target node lacks. */
-  handOverTo: (id: NodeId, behind: number) => `To ${id}${behind > 0 ? `, ${behind} behind` : ''}`,
+  handOverTo: (id: NodeId, behind: number, isDown: boolean) =>
+    `To ${id}${isDown ? ', which is down' : behind > 0 ? `, ${behind} behind` : ''}`,
   membership: 'Membership',
   membershipOf: (id: NodeId) => `Membership and snapshot of ${id}`,
   several: 'Change several…',

@@ -153,20 +153,21 @@ export function memberActionsOf(frame: Frame, node: NodeFrame): readonly NodeMem
   return actions;
 }
 
-/** Returns the voters to which the leader could transfer leadership, the most up-to-date first (dissertation §3.10). */
+/** Returns the voters that the leader could hand over to: the most up-to-date first (dissertation §3.10), and those that are down last. */
 export function leaderTransferTargets(
   frame: Frame,
   leader: NodeFrame,
-): readonly { readonly to: NodeId; readonly behind: number; readonly command: RunCommand }[] {
+): readonly { readonly to: NodeId; readonly behind: number; readonly isDown: boolean; readonly command: RunCommand }[] {
   const last = leader.snapshotIndex + leader.entries.length;
   return leader.config.voters
     .filter((to) => to !== leader.id && frame.nodes.some((node) => node.id === to))
     .map((to) => ({
       to,
       behind: last - (leader.progress[to]?.matchIndex ?? 0),
+      isDown: frame.nodes.some((node) => node.id === to && node.status === 'down'),
       command: { type: 'transfer' as const, from: leader.id, to },
     }))
-    .sort((a, b) => a.behind - b.behind);
+    .sort((a, b) => Number(a.isDown) - Number(b.isDown) || a.behind - b.behind);
 }
 
 function memberAction(id: NodeMembershipAction['id'], made: RunCommand | MembershipActionUnavailableReason): NodeMembershipAction {

@@ -120,6 +120,15 @@ describe('a node action', () => {
     ]);
   });
 
+  it('lists a transfer target that is down last, even if it is the most up-to-date', () => {
+    const leader = makeNodeFrame('S1', { role: 'leader', snapshotIndex: 5, progress: { S2: makeProgress(6, 5), S3: makeProgress(3, 2) } });
+    const nodes = [leader, makeNodeFrame('S2', { status: 'down' }), makeNodeFrame('S3')];
+    expect(leaderTransferTargets(makeFrame(nodes), leader)).toMatchObject([
+      { to: 'S3', isDown: false },
+      { to: 'S2', isDown: true },
+    ]);
+  });
+
   it('takes a snapshot only on a running node with newly applied entries', () => {
     const of = (is: object) => action('S1', 'snapshot', makeFrame([makeNodeFrame('S1', is)]));
     expect(of({ lastApplied: 4, snapshotIndex: 2 })?.command).toEqual({ type: 'compact', node: 'S1', upTo: null });

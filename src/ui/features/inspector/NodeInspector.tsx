@@ -408,8 +408,8 @@ function LeadershipTransferControl({ node }: { node: NodeFrame }) {
           {words.handOver} <ChevronDown size={13} aria-hidden />
         </Button>
       }
-      entries={targets.map(({ to, behind, command }) => ({
-        label: words.handOverTo(to, behind),
+      entries={targets.map(({ to, behind, isDown, command }) => ({
+        label: words.handOverTo(to, behind, isDown),
         gives: command.type,
         run: () => void sendCommandAndNotify(page, cluster, command),
       }))}

@@ -208,8 +208,8 @@ function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeF
     ...(id === 'remove' ? { bad: true } : id === 'transfer' ? { shortcut: 'L' } : {}),
   }));
   if (node.role !== 'leader' || node.status === 'down') return entries;
-  const targets = leaderTransferTargets(frame, node).map(({ to, behind, command }): MenuEntry => ({
-    label: memberActions.handOverTo(to, behind),
+  const targets = leaderTransferTargets(frame, node).map(({ to, behind, isDown, command }): MenuEntry => ({
+    label: memberActions.handOverTo(to, behind, isDown),
     run: give(command),
   }));
   const last = entries.length - 1;
