@@ -141,7 +141,7 @@ export const suggestedActionWords = {
   noLeader: 'There’s no leader right now.',
   otherRequest: 'Write something else',
   request: { title: 'Your request', close: 'Close the request' },
-  slice: { hint: 'Drag a line across the links to cut them, or use a node’s menu.', stop: 'Cancel' },
+  slice: { hint: 'Drag a line across the links to cut them, or cancel and use a node’s menu.', stop: 'Cancel' },
   back: (headline: string) => `Back: ${headline}`,
   showFigure2: 'Show Figure 2 of the paper',
   more: 'More',
