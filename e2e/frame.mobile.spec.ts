@@ -3,6 +3,7 @@ import { crowdedStates } from './support/crowdedStates.ts';
 import { Fingers } from './support/fingers.ts';
 import { controlNames, expectWithinBudget, frameParts } from './support/frame.ts';
 import { ModeNavigator } from './support/modes.ts';
+import { keepNotices } from './support/notices.ts';
 import { Playground } from './support/playground.ts';
 import { expect, test } from './support/test.ts';
 
@@ -272,4 +273,17 @@ test('an answer about a node never leaves its buttons in view without its name',
   await page.getByRole('button', { name: `Why does ${old} still think it leads?` }).tap();
   await expect(page.getByTestId('why')).toBeInViewport({ ratio: 0.9 });
   await expect(page.getByTestId('inspector').getByRole('button', { name: 'Crash' })).not.toBeInViewport();
+});
+
+test('a tap on a disabled button says why, until it is enabled', { tag: '@full' }, async ({ page }) => {
+  await keepNotices(page);
+  const playground = await Playground.openDefault(page);
+  await playground.cluster.step({ crash: await playground.elect() });
+  const write = page.getByRole('button', { name: /^Write x/ });
+  await expect(write).toBeDisabled();
+  await expect(playground.messages).toHaveText('');
+  await write.tap({ force: true });
+  await expect(playground.messages).toContainText('There’s no leader right now.');
+  await playground.elect();
+  await expect(playground.messages).toHaveText('');
 });

@@ -15,6 +15,7 @@ import { screenStore } from '../state/mode.ts';
 import { usePage, usePageState } from '../state/PageProvider.tsx';
 import styles from './Notices.module.css';
 import { ShortcutAnnouncements } from './ShortcutAnnouncements.tsx';
+import { useDisabledReasonOnTap } from './useDisabledReasonOnTap.ts';
 
 /** Renders a notice. If a step found no further event, the notice appears at the step button, where the layout has one. */
 function PlacedNotice({ notice }: { notice: Notice }) {
@@ -83,6 +84,7 @@ export function Notices() {
   const notices = usePageState((state) => state.notices);
   const working = usePageState((state) => (state.work ?? null) !== null);
   useDismissRestoredRunNotice(notices);
+  useDisabledReasonOnTap();
   const list = usePlacement(notices.length);
   return (
     <>

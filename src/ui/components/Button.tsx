@@ -13,6 +13,7 @@ export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement
   disabledReason?: string | null;
   /** The type of command that a click sends to the cluster. The button disables itself if the open homework task forbids that type. */
   gives?: CommandType | undefined;
+  /** Don't combine this with a `title`, which a tap would show as the reason. */
   disabled?: boolean;
   ref?: Ref<HTMLButtonElement>;
 }

@@ -91,7 +91,12 @@ function LogInput({ node, drawn, onDraw }: DrawingProps) {
             {term}
           </button>
         ))}
-        <Button onClick={remove} disabled={cells.length === 0} aria-label={words.drawing.remove} title={words.drawing.remove}>
+        <Button
+          onClick={remove}
+          disabled={cells.length === 0}
+          aria-label={words.drawing.remove}
+          title={cells.length === 0 ? undefined : words.drawing.remove}
+        >
           ←
         </Button>
       </div>
