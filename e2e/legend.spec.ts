@@ -107,22 +107,26 @@ test('the label of a link never points at a message', { tag: '@full' }, async ({
   await expect(legendOf(page)).not.toContainText(helpWords.marks.link[0]);
 });
 
-test('the stage and the time bar respond while the legend is open, and other controls only close it', async ({ page }) => {
-  const playground = await Playground.openDefault(page);
-  const leader = await playground.elect();
-  const pressOn = async (target: Locator) => {
-    const { x, y, width, height } = assertDefined(await target.boundingBox(), 'the target’s box');
-    await openLegend(page);
-    await page.mouse.click(x + width / 2, y + height / 2);
-    await expect(legendOf(page)).toBeHidden();
-    await playground.idle();
-  };
+test(
+  'the stage and the time bar respond while the legend is open, and other controls only close it',
+  { tag: '@full' },
+  async ({ page }) => {
+    const playground = await Playground.openDefault(page);
+    const leader = await playground.elect();
+    const pressOn = async (target: Locator) => {
+      const { x, y, width, height } = assertDefined(await target.boundingBox(), 'the target’s box');
+      await openLegend(page);
+      await page.mouse.click(x + width / 2, y + height / 2);
+      await expect(legendOf(page)).toBeHidden();
+      await playground.idle();
+    };
 
-  await pressOn(page.getByRole('button', { name: 'Partition the network' }));
-  await expect(page.locator('[data-handle]')).toHaveCount(0);
-  await pressOn(playground.node(leader).locator('[data-mark=disc]'));
-  await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
-  const { time } = await playground.cluster.now();
-  await pressOn(page.locator('[data-mark=time]'));
-  expect((await playground.cluster.now()).time).toBeLessThan(time);
-});
+    await pressOn(page.getByRole('button', { name: 'Partition the network' }));
+    await expect(page.locator('[data-handle]')).toHaveCount(0);
+    await pressOn(playground.node(leader).locator('[data-mark=disc]'));
+    await expect(playground.node(leader)).toHaveAttribute('aria-pressed', 'true');
+    const { time } = await playground.cluster.now();
+    await pressOn(page.locator('[data-mark=time]'));
+    expect((await playground.cluster.now()).time).toBeLessThan(time);
+  },
+);

@@ -20,6 +20,8 @@ const onlyFull: Record<string, readonly string[]> = {
   'they don’t fit into the processor time of the quick tier': ['clip', 'walk', 'hostile', 'mitLab', 'unequalNodes', 'diskFaults'],
   'Back and Forward have their quick journey in history.spec.ts': ['navigation', 'slowNetwork', 'leavingEditor', 'openingExercise'],
   'every journey downloads scripts, and the loader has unit tests': ['downloads'],
+  'the legend has its quick journey on a phone': ['legend'],
+  'runInPicture.spec.ts has the quick journey that drops a file': ['dropping'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
   'they add the rarer controls of features that have their own spec files': [
     'controls/editor',

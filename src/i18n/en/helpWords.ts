@@ -32,7 +32,7 @@ export const helpWords = {
     cut: ['This line is a cut.', 'Messages can’t cross it. Drag its end to move it.'],
     lost: ['A red cross is a lost message.', 'Its sender isn’t told.'],
     snapshot: ['This message sends a snapshot.', 'It stands in for entries that the leader has discarded.'],
-    client: ['This is a client.', 'It sends a request to a node and waits for the answer.'],
+    client: ['This is a client.', 'It sends a request to a node and waits for the reply.'],
     lanes: ['Each row is one node over time.', 'It’s thick while the node leads. Slanted lines are messages.'],
     link: ['A line is a network link.', 'Click it for the option to cut it.'],
     cell: ['A box is an entry in a log.', 'It has the colour of the term in which it was written.'],
