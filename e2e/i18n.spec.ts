@@ -2,6 +2,7 @@
  * Checks that all UI text comes from the message modules in src/i18n/, by switching to a pseudo-language that puts every message
  * in brackets, and that the page works while the browser translates it.
  */
+import { timelineLegendWords } from '../src/i18n/en/timelineLegendWords.ts';
 import { courseLessons } from '../src/scenarios/course.ts';
 import { imitateBrowserTranslation } from './support/browserTranslation.ts';
 import { mouseInput, openLesson, playLesson } from './support/lessons.ts';
@@ -41,13 +42,16 @@ test.describe('with everything shown', { tag: '@full' }, () => {
   });
 });
 
-/** Returns the page's text, except for announcements and drawings, which depend on real time. */
+/**
+ * Returns the page's text, except for announcements and drawings, which depend on real time. So does the timeline's key, which lists
+ * the marks in view: how far the timeline has panned depends on which frames were painted.
+ */
 function settledText(page: Page): Promise<string> {
-  return page.locator('#root').evaluate((root) => {
+  return page.locator('#root').evaluate((root, key) => {
     const copy = root.cloneNode(true) as Element;
-    copy.querySelectorAll('.spoken, svg').forEach((element) => element.remove());
+    copy.querySelectorAll(`.spoken, svg, [aria-label="${key}"]`).forEach((element) => element.remove());
     return copy.textContent;
-  });
+  }, timelineLegendWords.markKey);
 }
 
 test.describe('translated by the browser', { tag: '@full' }, () => {
