@@ -16,6 +16,7 @@ import { describeClientRequestRefusal } from '../../../session/facts/members/req
 import { Button } from '../../components/Button.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
+import { scrollIntoView } from '../../components/scrollIntoView.ts';
 import { SegmentedControl } from '../../components/Controls.tsx';
 import { addNode, sendToBothLeaders, waitForRequestReply } from '../../state/clusterActions.ts';
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
@@ -24,8 +25,6 @@ import { useUiState } from '../../state/uiStore.ts';
 import styles from './MembersDialog.module.css';
 
 const memberRoles: readonly MemberRole[] = ['voter', 'learner', 'out'];
-
-const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /**
  * Lets the user make each node a voter, a learner or a non-member, and proposes all of that as one membership change. Previews

@@ -9,6 +9,7 @@ import { selectInLabReport, useImportedLogsState } from '../../../state/imported
 import { useImportedLogWords, useWords } from '../../../state/language.tsx';
 import { useLayoutState } from '../../../state/layoutStore.ts';
 import { usePage } from '../../../state/PageProvider.tsx';
+import { scrollIntoView } from '../../../components/scrollIntoView.ts';
 import styles from './LabExplanation.module.css';
 
 export function LabExplanation({ report }: { report: LabReport }) {
@@ -70,10 +71,6 @@ function Steps({ report }: { report: LabReport }) {
       })}
     </ol>
   );
-}
-
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest' });
 }
 
 const MAIN_FIELDS = ['term', 'vote', 'role', 'log', 'commit'];
