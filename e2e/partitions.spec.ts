@@ -1,7 +1,6 @@
 import { FreePlayPage } from './support/freePlayPage.ts';
 import { expect, test } from './support/test.ts';
 import { centerOf, Playground } from './support/playground.ts';
-import { faultInjectionWords } from '../src/i18n/en/faultWords.ts';
 
 test('a line drawn across the links cuts the leader off; its write is lost when the cut is healed', async ({ page }) => {
   const playground = await FreePlayPage.open(page);
@@ -51,9 +50,7 @@ test('a line drawn across the links cuts the leader off; its write is lost when 
   const dialog = page.getByRole('dialog', { name: 'Partition' });
   await dialog.getByRole('button', { name: 'Leader in the minority' }).click();
   const groups = dialog.getByRole('list', { name: 'Groups' }).getByRole('listitem');
-  await expect(groups.filter({ hasText: await playground.leader() })).toContainText(
-    faultInjectionWords.partition.verdict({ have: 2, of: 5, majority: false }),
-  );
+  await expect(groups.filter({ hasText: await playground.leader() })).toContainText('2 of 5, no majority');
   await dialog.getByRole('button', { name: 'Apply' }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(6);
 });
@@ -169,9 +166,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     const groups = dialog.getByRole('list', { name: 'Groups' });
     await expect(groups).toHaveText(/5 of 5, a majority/);
     await dialog.getByRole('button', { name: 'Leader in the minority' }).click();
-    await expect(groups.getByRole('listitem').filter({ hasText: leader })).toContainText(
-      faultInjectionWords.partition.verdict({ have: 2, of: 5, majority: false }),
-    );
+    await expect(groups.getByRole('listitem').filter({ hasText: leader })).toContainText('2 of 5, no majority');
     await dialog.getByRole('button', { name: 'All nodes alone' }).click();
     await expect(groups.getByRole('listitem')).toHaveCount(5);
     await dialog.getByRole('button', { name: 'Isolate the leader' }).click();

@@ -88,7 +88,7 @@ export const faultInjectionWords = {
     everybodyAlone: 'All nodes alone',
     down: 'down',
     /** `running` counts only the group's voters that aren't down. */
-    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }, running = { have, majority }) =>
+    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }, running: { have: number; majority: boolean }) =>
       `${have} of ${of}, ${running.majority ? 'a majority' : majority ? `but only ${running.have} running: no majority` : 'no majority'}`,
   },
 };

@@ -24,8 +24,12 @@ export function partitionAroundLeader(
   const wanted = side === 'majority' ? majority : Math.max(1, voters.length - majority);
   const start = Math.max(0, voters.indexOf(leader));
   const around = [...voters.slice(start), ...voters.slice(0, start)];
-  const rank = (node: NodeId): number => (node === leader ? 0 : down.includes(node) === (side === 'minority') ? 1 : 2);
-  const chosen = new Set([leader, ...around.toSorted((a, b) => rank(a) - rank(b)).slice(0, wanted)]);
+  const running = around.filter((node) => !down.includes(node));
+  const crashed = around.filter((node) => down.includes(node));
+  const preferred = side === 'majority' ? [...running, ...crashed] : [...crashed, ...running];
+  // A leader that is leaving the cluster is no voter, so it doesn't count towards its side.
+  const others = preferred.filter((node) => node !== leader).slice(0, wanted - Number(voters.includes(leader)));
+  const chosen = new Set([leader, ...others]);
   return Object.fromEntries(nodes.map((node) => [node, chosen.has(node) ? 0 : 1]));
 }
 
