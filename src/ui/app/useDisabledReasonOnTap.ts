@@ -7,7 +7,7 @@ import { usePage } from '../state/PageProvider.tsx';
 export function useDisabledReasonOnTap(): void {
   const page = usePage();
   useEffect(() => {
-    // Safari gives every click the pointer type `mouse`, so take it from the press.
+    // Not every browser gives a click its pointer type, so take it from the press.
     let isTouch = false;
     const explain = ({ target }: MouseEvent) => {
       const button = isTouch && target instanceof Element ? target.closest('button[aria-disabled=true]') : null;

@@ -77,7 +77,7 @@ export function Dialog({ title, detail, onClose, children, footer, width = 520, 
   );
 }
 
-/** Repeats the notices that arrive while the dialog is open. It covers the page's own list, and keeps the keyboard from reaching it. */
+/** Repeats the notices that arrive while the dialog is open, because the dialog covers the page's own list and traps the focus. */
 function NewNotices() {
   const notices = usePageState((state) => state.notices);
   const [earlier] = useState(notices);

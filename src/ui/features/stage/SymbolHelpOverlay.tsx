@@ -81,7 +81,7 @@ function Labels({ callouts, list }: LegendLayout) {
   }
   return (
     <>
-      <section className={styles.list} style={{ ...styleOf(list), height: 0 }} tabIndex={0} aria-label={marksTitle}>
+      <section className={styles.list} style={{ ...styleOf(list), maxHeight: list.bottom - list.top }} tabIndex={0} aria-label={marksTitle}>
         <ol>
           {callouts.map(({ mark }, i) => (
             <li key={mark}>
