@@ -75,6 +75,7 @@ export const stageMenuWords = {
     alone: 'it’s the only node',
     noSuccessor: 'no other voter',
     waits: 'it’s already held',
+    gone: 'no longer in flight',
     cut: 'cut',
     whole: 'it isn’t cut',
     stopped: 'it has stopped',

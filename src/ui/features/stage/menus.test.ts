@@ -28,10 +28,10 @@ const menus = {
       buildNodeMenu({ first: cluster, store: { getState: () => ({ second: null }) } } as PageController, cluster, node, {
         words: englishWords,
         sendTo: () => undefined,
-        openNext: (_, entries) => clickAll(entries),
+        openNext: (_, entries) => clickAll(entries()),
       }),
     ),
-  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' }, 'ab'),
+  linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' }),
   messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stageMenus, testEnvelope(appendEntries())),
 };
 

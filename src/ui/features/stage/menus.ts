@@ -3,6 +3,7 @@ import type { NodeFrame } from '../../../session/contract/frame.ts';
 import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
+import { findNode } from '../../../session/facts/clusterFacts.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
@@ -19,7 +20,8 @@ import { openDialog } from '../../state/uiStore.ts';
 export interface StageMenu {
   readonly at: Point;
   readonly label: string;
-  readonly entries: readonly MenuEntry[];
+  /** Builds the entries from the current frame, so that they stay true while the run plays. */
+  readonly entries: () => readonly MenuEntry[];
 }
 
 /**
@@ -78,12 +80,17 @@ const DELAY_MS = 50;
 export interface NodeMenuContext {
   readonly words: Pick<CoreUiWords, 'stageMenus' | 'memberActions'>;
   sendTo(node: NodeId): void;
-  openNext(label: string, entries: readonly MenuEntry[]): void;
+  openNext(label: string, entries: StageMenu['entries']): void;
 }
 
 /** Returns the fields of a menu entry that sends one command. */
 function commandAction(cluster: ClusterHandle, command: RunCommand): Pick<MenuAction, 'gives' | 'run'> {
   return { gives: command.type, run: () => void cluster.command(command) };
+}
+
+/** Returns the current state of `node`, or the given one if the node isn't in the current frame. */
+export function currentStateOf(cluster: ClusterHandle, node: NodeFrame): NodeFrame {
+  return findNode(cluster.store.getState().frame, node.id) ?? node;
 }
 
 export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node: NodeFrame, tools: NodeMenuContext): MenuEntry[] {
@@ -120,7 +127,7 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
     {
       label: menu.links,
       gives: 'cut',
-      run: () => tools.openNext(menu.linksOf(id), linkEntries(cluster, id, tools)),
+      run: () => tools.openNext(menu.linksOf(id), () => linkEntries(cluster, id, tools)),
       disabledReason: links.length === 0 ? reasons.alone : null,
     },
     { label: menu.send, gives: 'propose', run: () => tools.sendTo(id), shortcut: 'S' },
@@ -129,11 +136,15 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
     'separator',
     // In a homework task, the settings are the teacher's.
     ...(cluster.store.getState().story?.task ? [] : [{ label: menu.settings, run: () => openNodeSettings(page, id) }]),
-    { label: menu.slow, gives: 'slow', run: () => tools.openNext(menu.slowOf(id), slownessEntries(cluster, node, menu.slowKinds)) },
+    {
+      label: menu.slow,
+      gives: 'slow',
+      run: () => tools.openNext(menu.slowOf(id), () => slownessEntries(cluster, currentStateOf(cluster, node), menu.slowKinds)),
+    },
     {
       label: menu.disk.open,
       gives: 'nodeDisk',
-      run: () => tools.openNext(menu.disk.of(id), buildDiskMenu(cluster, node, menu.disk)),
+      run: () => tools.openNext(menu.disk.of(id), () => buildDiskMenu(cluster, currentStateOf(cluster, node), menu.disk)),
     },
     ...CLOCK_RATES.map((rate) => ({
       label: menu.clock(rate),
@@ -146,21 +157,25 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
 /** Returns one entry for each of the node's links, which opens that link's menu. A keyboard can't reach the links in the diagram. */
 function linkEntries(cluster: ClusterHandle, id: NodeId, tools: NodeMenuContext): MenuEntry[] {
   const { stageMenus } = tools.words;
-  const { nodes, cuts } = cluster.store.getState().frame;
+  const { nodes } = cluster.store.getState().frame;
   const links = nodes
-    .flatMap(({ id: a }, i) => nodes.slice(i + 1).map(({ id: b }) => ({ key: linkKey(a, b), a, b })))
+    .flatMap(({ id: a }, i) => nodes.slice(i + 1).map(({ id: b }) => ({ a, b })))
     .filter(({ a, b }) => a === id || b === id);
-  const cut = cutDirectionsByLink(links, cuts);
   return links.map((link) => {
     const { menu } = stageMenus;
     const name = menu.ofLink(link.a, link.b);
-    const state = cut.get(link.key) ?? null;
+    const state = cutDirectionOf(cluster, link);
     const labels = { both: menu.cutLink(name), ab: menu.oneWayLink(name, link.a, link.b), ba: menu.oneWayLink(name, link.b, link.a) };
     return {
       label: state === null ? name : labels[state],
-      run: () => tools.openNext(name, buildLinkMenu(cluster, stageMenus, link, state)),
+      run: () => tools.openNext(name, () => buildLinkMenu(cluster, stageMenus, link)),
     };
   });
+}
+
+function cutDirectionOf(cluster: ClusterHandle, { a, b }: Pick<LinkedNodePair, 'a' | 'b'>): LinkCutDirection | null {
+  const key = linkKey(a, b);
+  return cutDirectionsByLink([{ key, a, b }], cluster.store.getState().frame.cuts).get(key) ?? null;
 }
 
 function openNodeSettings(page: PageController, node: NodeId): void {
@@ -208,10 +223,14 @@ function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeF
     ...(id === 'remove' ? { bad: true } : id === 'transfer' ? { shortcut: 'L' } : {}),
   }));
   if (node.role !== 'leader' || node.status === 'down') return entries;
-  const targets = leaderTransferTargets(frame, node).map(({ to, behind, isDown, command }): MenuEntry => ({
-    label: memberActions.handOverTo(to, behind, isDown),
-    run: give(command),
-  }));
+  const targets = () =>
+    leaderTransferTargets(cluster.store.getState().frame, currentStateOf(cluster, node)).map(
+      ({ to, behind, isDown, command }): MenuEntry => ({
+        id: to,
+        label: memberActions.handOverTo(to, behind, isDown),
+        run: give(command),
+      }),
+    );
   const last = entries.length - 1;
   return [
     ...entries.slice(0, last),
@@ -219,7 +238,7 @@ function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeF
       label: menu.handOver,
       gives: 'transfer',
       run: () => tools.openNext(memberActions.handOverFrom(node.id), targets),
-      disabledReason: targets.length === 0 ? reasons.noSuccessor : null,
+      disabledReason: targets().length === 0 ? reasons.noSuccessor : null,
     },
     ...entries.slice(last),
   ];
@@ -245,8 +264,8 @@ export function buildLinkMenu(
   cluster: ClusterHandle,
   { menu, reasons }: CoreUiWords['stageMenus'],
   { a, b }: Pick<LinkedNodePair, 'a' | 'b'>,
-  state: LinkCutDirection | null,
 ): MenuEntry[] {
+  const state = cutDirectionOf(cluster, { a, b });
   const cut = (links: readonly LinkEnd[]) => () => void cluster.command({ type: 'cut', links });
   const ab = { from: a, to: b };
   const ba = { from: b, to: a };

@@ -18,6 +18,6 @@ it.each([
     scene: { cuts: { picture: { lines: [] }, links: [] }, openMenu: (menu: StageMenu) => menus.push(menu) },
   } as unknown as Parameters<typeof openStageContextMenu>[0];
   openStageContextMenu(context, target as StagePointerTarget, { x: 0, y: 0 });
-  for (const entry of menus.flatMap(({ entries }) => entries)) if (entry !== 'separator' && entry.gives === type) entry.run();
+  for (const entry of menus.flatMap(({ entries }) => entries())) if (entry !== 'separator' && entry.gives === type) entry.run();
   expect(sent).toEqual([type]);
 });

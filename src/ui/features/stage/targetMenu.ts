@@ -10,7 +10,7 @@ import { showClientHistory } from '../../state/clusterActions.ts';
 import { bothLinkDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
 import type { useCutLines } from './CutLines.tsx';
-import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, type StageMenu } from './menus.ts';
+import { buildLinkMenu, type NodeMenuContext, buildMessageMenu, buildNodeMenu, currentStateOf, type StageMenu } from './menus.ts';
 import type { StagePointerTarget } from './stageGestures.ts';
 
 interface MenuScene {
@@ -50,35 +50,42 @@ function menuFor(
   switch (target.kind) {
     case 'node': {
       const node = frame.nodes.find(({ id }) => id === target.node);
-      return node === undefined ? null : { label: menu.ofNode(node.id), entries: buildNodeMenu(page, cluster, node, tools) };
+      return node === undefined
+        ? null
+        : { label: menu.ofNode(node.id), entries: () => buildNodeMenu(page, cluster, currentStateOf(cluster, node), tools) };
     }
     case 'client': {
-      const isActive = frame.clients.some(({ id, phase }) => id === target.client && phase !== 'stopped');
-      const stop = {
+      const isActive = () => cluster.store.getState().frame.clients.some(({ id, phase }) => id === target.client && phase !== 'stopped');
+      const stop = () => ({
         label: menu.stop,
         gives: 'stopClient' as const,
-        disabledReason: isActive ? null : reasons.stopped,
+        disabledReason: isActive() ? null : reasons.stopped,
         run: () => void cluster.command({ type: 'stopClient', client: target.client }),
-      };
+      });
       return {
         label: menu.ofClient(target.client),
-        entries: [{ label: menu.history, run: () => showClientHistory(cluster, target.client) }, stop],
+        entries: () => [{ label: menu.history, run: () => showClientHistory(cluster, target.client) }, stop()],
       };
     }
     case 'message': {
       const envelope = frame.inFlight.find(({ id }) => id === target.message);
-      return envelope === undefined ? null : { label: menu.ofMessage, entries: buildMessageMenu(cluster, stageMenus, envelope) };
+      if (envelope === undefined) return null;
+      const entries = () => {
+        const current = cluster.store.getState().frame.inFlight.find(({ id }) => id === envelope.id);
+        return buildMessageMenu(cluster, stageMenus, current ?? envelope).map((entry) =>
+          current !== undefined || entry === 'separator' ? entry : { ...entry, disabledReason: reasons.gone },
+        );
+      };
+      return { label: menu.ofMessage, entries };
     }
     case 'link': {
       const link = cuts.links.find(({ key }) => key === target.key);
-      return link === undefined
-        ? null
-        : { label: menu.ofLink(link.a, link.b), entries: buildLinkMenu(cluster, stageMenus, link, cuts.cut.get(link.key) ?? null) };
+      return link === undefined ? null : { label: menu.ofLink(link.a, link.b), entries: () => buildLinkMenu(cluster, stageMenus, link) };
     }
     case 'handle':
       return {
         label: menu.ofCut,
-        entries: [
+        entries: () => [
           {
             label: menu.healThese,
             gives: 'heal',
