@@ -121,6 +121,7 @@ export const appWords = {
     homework: 'Homework',
     numbers: 'Experiments',
   },
+  noLinkCut: 'No link is cut.',
   noPanelInComparison: 'A comparison has no room for this view. It is available in runs with one cluster.',
   ownTimelineInComparison: 'A comparison has its own timeline. This key is for runs with one cluster.',
 };

@@ -75,21 +75,6 @@ export const faultInjectionWords = {
     healAll: 'Heal the network',
     noneCut: 'no link is cut',
     title: 'Partition',
-    detail: 'Nodes in different groups can’t reach each other. This replaces all earlier cuts.',
-    apply: 'Apply',
-    groupOf: (node: NodeId) => `Group of ${node}`,
-    groups: 'Groups',
-    leader: 'leader',
-    nobodyLeads: 'No node leads now.',
-    oneNode: 'A single node can’t be partitioned.',
-    leaderInMinority: 'Leader in the minority',
-    leaderInMajority: 'Leader in the majority',
-    isolateLeader: 'Isolate the leader',
-    everybodyAlone: 'All nodes alone',
-    down: 'down',
-    /** `running` counts only the group's voters that aren't down. */
-    verdict: ({ have, of, majority }: { have: number; of: number; majority: boolean }, running: { have: number; majority: boolean }) =>
-      `${have} of ${of}, ${running.majority ? 'a majority' : majority ? `but only ${running.have} running: no majority` : 'no majority'}`,
   },
 };
 

@@ -1,6 +1,6 @@
 /**
  * Collects the messages that are loaded only when the user opens a dialog or panel that needs them: Explore, help, glossary, Figure 2,
- * the forms for new runs and comparisons, automatic clients, consoles, the event list, and sharing.
+ * the forms for new runs, partitions and comparisons, automatic clients, consoles, the event list, and sharing.
  */
 import { userActionWords } from './actionWords.ts';
 import { autoClientWords } from './autoClientWords.ts';
@@ -11,6 +11,7 @@ import { exploreWords } from './exploreWords.ts';
 import { glossaryWords } from './glossary.ts';
 import { figure2Words } from './figure2Words.ts';
 import { commandPaletteWords, helpWords } from './helpWords.ts';
+import { partitionDialogWords } from './partitionDialogWords.ts';
 import { membershipEditorWords, raftOptionWords, newRunWords } from './runWords.ts';
 import { embedWords, imageExportWords, shareWords } from './shareWords.ts';
 
@@ -29,6 +30,7 @@ export const lazyDialogWords = {
   help: helpWords,
   members: membershipEditorWords,
   options: raftOptionWords,
+  partition: partitionDialogWords,
   pictures: imageExportWords,
   run: newRunWords,
   share: shareWords,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildIsolatingPartition, countPartitionGroupVoters, partitionAroundLeader } from './partitionChoices.ts';
+import { buildIsolatingPartition, partitionAroundLeader } from './partitionChoices.ts';
 import { listPartitionGroups } from './partitionGroups.ts';
 
 const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -30,11 +30,6 @@ test('learners don’t count for a side', () => {
 
 test('isolation leaves one node alone', () => {
   expect(listPartitionGroups(nodes, buildIsolatingPartition(nodes, 'S3'))).toEqual([['S1', 'S2', 'S4', 'S5'], ['S3']]);
-});
-
-test('counts a group’s voters and whether they are a majority', () => {
-  expect(countPartitionGroupVoters(['S1', 'S2', 'S3'], nodes)).toEqual({ have: 3, of: 5, majority: true });
-  expect(countPartitionGroupVoters(['S1', 'S2'], nodes.slice(0, 4))).toEqual({ have: 2, of: 4, majority: false });
 });
 
 test('nodes that are down go to the minority, on whichever side the leader is', () => {

@@ -1,6 +1,5 @@
-/** Builds the partitions that the partition dialog offers, such as an isolated node, and says which group has a majority. */
+/** Builds the partitions that the partition dialog offers, such as an isolated node. */
 import type { NodeId } from '../../raft/types.ts';
-import { type QuorumSizes, majoritySize } from '../../trace/whoLeads.ts';
 import type { PartitionAssignment } from './partitionGroups.ts';
 
 /** Returns a partition with `center` alone in one group and all other nodes in another. */
@@ -10,7 +9,7 @@ export function buildIsolatingPartition(nodes: readonly NodeId[], center: NodeId
 
 /**
  * Splits the cluster in two, so that the leader's side has a majority or a minority of the voters. That side is filled with the
- * voters that follow the leader in cluster order. Those that are `down` go to the minority first, so that the majority can work.
+ * voters that follow the leader in cluster order. Those that are `down`, or frozen, go to the minority first, so that the majority can work.
  */
 export function partitionAroundLeader(
   nodes: readonly NodeId[],
@@ -31,14 +30,4 @@ export function partitionAroundLeader(
   const others = preferred.filter((node) => node !== leader).slice(0, wanted - Number(voters.includes(leader)));
   const chosen = new Set([leader, ...others]);
   return Object.fromEntries(nodes.map((node) => [node, chosen.has(node) ? 0 : 1]));
-}
-
-/** Counts the voters among a partition group's members, and reports whether they are a majority. */
-export function countPartitionGroupVoters(
-  members: readonly NodeId[],
-  voters: readonly NodeId[],
-  counting: QuorumSizes = {},
-): { have: number; of: number; majority: boolean } {
-  const have = members.filter((member) => voters.includes(member)).length;
-  return { have, of: voters.length, majority: have >= majoritySize(voters.length, counting) };
 }

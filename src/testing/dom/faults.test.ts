@@ -1,12 +1,14 @@
 /** DOM tests of the tools below the stage: partitions, network settings, crashing the leader and the autopilot. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { checkedItems, dialog, disabledItems, isDialogOpen, labelled, textOf, textsIn } from './support/queries.ts';
-import { choose, clickIn, openMenu, user } from './support/input.ts';
+import { assertDefined } from '../../base/assert.ts';
+import { checkedItems, dialog, disabledItems, isDialogOpen, labelled, node, textOf, textsIn } from './support/queries.ts';
+import { choose, clickIn, openMenu, rightClick, user } from './support/input.ts';
 import { cutsOf, openRun, THREE_NODES } from './support/runs.ts';
 import { settle } from './support/page.tsx';
 
 const tools = (): HTMLElement => screen.getByLabelText('Stage tools');
+const groups = () => textsIn(within(dialog()).getByLabelText('Groups'), 'span');
 
 it('partitions the network by a shape or by chosen groups, and heals it', async () => {
   const { page, commands } = await openRun(
@@ -27,7 +29,6 @@ it('partitions the network by a shape or by chosen groups, and heals it', async 
   ]);
 
   await openMenu(tools(), 'Partition', 'Choose groups…');
-  const groups = () => textsIn(within(dialog()).getByLabelText('Groups'), 'span');
   expect(groups()).toEqual(['S1 S4 S5', '3 of 5, a majority', 'S2 S3', '2 of 5, no majority']);
   expect(textsIn(dialog(), 'span:has(> strong)')).toEqual(['S1', 'S2 leader', 'S3', 'S4', 'S5']);
   for (const [preset, sides] of Object.entries({
@@ -46,6 +47,64 @@ it('partitions the network by a shape or by chosen groups, and heals it', async 
 
   await openMenu(tools(), 'Partition', 'Heal the network');
   expect(cutsOf(page)).toEqual([]);
+});
+
+it('counts a frozen node as not running in the partition dialog', async () => {
+  await openRun({ cluster: { nodes: THREE_NODES }, steps: [{ campaign: 'S1' }, { quiesce: true }, { pause: 'S2' }] }, { everything: true });
+  await openMenu(tools(), 'Partition', 'Choose groups…');
+  expect(textsIn(dialog(), 'span:has(> strong)')).toEqual(['S1 leader', 'S2 frozen', 'S3']);
+  await clickIn(dialog(), 'Isolate the leader');
+  expect(groups()).toEqual(['S2 S3', '2 of 3, but only 1 running: no majority', 'S1', '1 of 3, no majority']);
+  await clickIn(dialog(), 'Leader in the majority');
+  expect(groups()).toEqual(['S1 S3', '2 of 3, a majority', 'S2', '1 of 3, no majority']);
+});
+
+it('requires majorities of the old and the new voters in the partition dialog', async () => {
+  const change = { via: 'S1', voters: ['S1'], learners: [] };
+  await openRun(
+    { cluster: { nodes: THREE_NODES, options: { membership: 'joint' } }, steps: [{ campaign: 'S1' }, { quiesce: true }, { change }] },
+    { everything: true },
+  );
+  await openMenu(tools(), 'Partition', 'Choose groups…');
+  await clickIn(dialog(), 'Isolate the leader');
+  expect(groups()).toEqual([
+    'S2 S3',
+    '2 of 3 in the old half, 0 of 1 in the new half, no majority',
+    'S1',
+    '1 of 3 in the old half, 1 of 1 in the new half, no majority',
+  ]);
+});
+
+it('sends no command to heal a network without cuts, which would start a branch in the past', async () => {
+  const { page, commands } = await openRun({ cluster: { nodes: THREE_NODES }, steps: [{ run: 10 }] }, { everything: true });
+  await openMenu(tools(), 'Partition', 'Choose groups…');
+  await clickIn(dialog(), /^Heal the network/);
+  await clickIn(dialog(), 'Apply');
+  expect(isDialogOpen()).toBe(false);
+  await user.keyboard('h');
+  await settle();
+  expect(commands()).toEqual([]);
+  expect(page.store.getState().notices.at(-1)?.message).toBe('No link is cut.');
+});
+
+it('keeps the open menus of a node and of a message true while the run goes on', async () => {
+  const { cluster } = await openRun({ cluster: { nodes: THREE_NODES }, steps: [{ campaign: 'S1' }] }, { everything: true });
+  const advance = async () => {
+    await cluster.step({ run: 100 });
+    await settle();
+  };
+  await rightClick(node('S2'));
+  expect(disabledItems().join()).toContain('no node leads now');
+  await advance();
+  expect(disabledItems().join()).not.toContain('no node leads now');
+  await user.keyboard('{Escape}');
+
+  await cluster.step({ campaign: 'S2' });
+  await settle();
+  await rightClick(assertDefined(document.querySelector('[data-message]'), 'a message'));
+  expect(disabledItems()).toEqual([]);
+  await advance();
+  expect(disabledItems()).toEqual(Array(5).fill(expect.stringContaining('no longer in flight')));
 });
 
 it('changes the network and the disks, switches the tools and the autopilot, and crashes the leader', async () => {

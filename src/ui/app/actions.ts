@@ -109,6 +109,12 @@ function crashOrRestart({ page, cluster }: PageActionContext): void {
   else void cluster.command({ type: statusOf(cluster, node) === 'down' ? 'restart' : 'crash', node });
 }
 
+/** Heals all links. Without a cut it sends no command, which would start a branch if the cursor is in the past. */
+function healNetwork({ page, cluster, words }: PageActionContext): void {
+  if (cluster.store.getState().frame.cuts.length === 0) page.notify('info', words.app.noLinkCut);
+  else void cluster.command({ type: 'heal', links: null });
+}
+
 function selectByNumber({ page, cluster, words }: PageActionContext, key: string): void {
   const node = cluster.store.getState().frame.nodes[Number(key) - 1];
   if (node === undefined) page.notify('info', words.missingNode.noSuchNode(key));
@@ -283,7 +289,7 @@ const networkActions: readonly PageAction[] = [
     group: 'network',
     keys: ['h', 'Delete'],
     menu: 'faults',
-    run: ({ cluster }) => void cluster.command({ type: 'heal', links: null }),
+    run: healNetwork,
   },
   { id: 'autopilotOff', group: 'network', keys: [], run: ({ page }) => page.setAutopilot(null) },
   { id: 'autopilotCalm', group: 'network', keys: [], run: ({ page }) => page.setAutopilot('calm') },
