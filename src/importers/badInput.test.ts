@@ -60,6 +60,17 @@ describe('a log file', () => {
     expect(warningsOf('@raft {"n":"S1","t":5}\n@raft {"n":"S1","t":2}\n')).toEqual([['clockBack', 0, 2, 1]]);
   });
 
+  it('gets one warning wherever its last line of JSON is cut, also if an editor has added a line break', () => {
+    const lines = new TextDecoder().decode(sampleBytes('etcd-faults/cut-off/n3.log')).split('\n');
+    const last = lines.findIndex((line) => line.includes('became leader'));
+    const [before, whole] = [lines.slice(0, last).join('\n'), lines[last] ?? ''];
+    expect(warningsOf(`${before}\n${whole}`)).toEqual([]);
+    for (let length = 1; length < whole.length; length += 1)
+      expect(warningsOf(`${before}\n${whole.slice(0, length)}${length % 2 === 0 ? '\n' : ''}`), whole.slice(0, length)).toEqual([
+        ['halfLine', 0, last + 1, 1],
+      ]);
+  });
+
   it('with a receive timestamped before its send gets a clock skew warning, and keeps causal order', () => {
     const trace = importTexts(
       '@raft {"n":"S1","t":900,"send":{"type":"RequestVote","to":"S2"}}\n',

@@ -201,6 +201,9 @@ export class LogFileReader {
   end(): ImportedFile {
     this.#reader?.end?.();
     if (this.format?.isServerLog === true && this.step > 0) this.record.dropTruncatedTerm((line) => this.textAt(line));
+    const lastLine = lastLineNumber(this.#lines);
+    if (this.format?.isServerLog === true && this.#pagerWidth === undefined)
+      this.record.warnIfTruncatedJson(this.textAt(lastLine), lastLine);
     const { file, first, latest: last, parsedLines, resolution, beginning } = this.record;
     if (this.format !== undefined && parsedLines === 0 && !this.record.collector.hasEvidence)
       this.#warnings.add('nothingTold', { file, line: this.#lines.firstLine });
@@ -210,7 +213,7 @@ export class LogFileReader {
       lineStarts,
       firstLine,
       encoding,
-      isOpen: isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLineNumber(this.#lines)).slice(-10)),
+      isOpen: isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLine).slice(-10)),
       name: this.#source.name,
       format: this.format?.id ?? null,
       isServerLog: this.format?.isServerLog === true,

@@ -3,6 +3,7 @@
 
 import type { EventList } from './eventList.ts';
 import { EventStore } from './eventStore.ts';
+import { parseJsonObject } from './jsonFields.ts';
 import { NumberColumn } from './numberColumn.ts';
 import type { SystemProfile } from './systems/systemProfile.ts';
 import type { NodeId, Term } from '../raft/types.ts';
@@ -123,6 +124,9 @@ export class CrossFileImportState {
 /** A node's next term is assumed to be less than this far above its previous one. */
 const MAX_TERM_JUMP = 10;
 
+/** Matches the start of a JSON object, however short, but no Erlang tuple such as `{"Kernel pid terminated",…}`. */
+const JSON_OBJECT_START = /^\{(?:$|"[^"]*"?$|"[^"]*":)/;
+
 const NO_SENDS: readonly number[] = [];
 const NO_STATE: LoggedNodeState = {};
 
@@ -154,6 +158,7 @@ export class ParsedEventCollector {
   readonly #rows = new NumberColumn(Int32Array);
   #cluster: number | null = null;
   #lastParsedLine = 0;
+  #lastMalformedLine = 0;
   #raftLines = 0;
   readonly #clocks = new Map<string, LogTimeMs>();
 
@@ -280,7 +285,13 @@ export class ParsedEventCollector {
 
   /** Warns that a line is truncated or malformed. */
   warnMalformed(line = this.line): void {
+    this.#lastMalformedLine = Math.max(this.#lastMalformedLine, line);
     this.#warnings.add('halfLine', { file: this.file, line });
+  }
+
+  /** Warns if the file's last line is truncated JSON. A format's reader notices that only if enough of a Raft message is left. */
+  warnIfTruncatedJson(text: string, line: number): void {
+    if (line > this.#lastMalformedLine && JSON_OBJECT_START.test(text) && parseJsonObject(text) === null) this.warnMalformed(line);
   }
 
   warnMixedTypes(line: number): void {
