@@ -6,7 +6,7 @@ export const clipWords = {
   title: 'Clip for slides',
   detail: 'A stretch of this run as an animated GIF or a video.',
   oneCluster: (name: string) => `The clip shows only cluster A: ${name}.`,
-  notImportedLogs: 'Imported logs can’t be saved as a clip. This is the simulated run that was open before them.',
+  notImportedLogs: 'Imported logs can’t be saved as a clip. This is a simulated run.',
   open: 'Make a clip…',
   preview: 'Preview',
   stop: 'Stop',

@@ -238,6 +238,7 @@ export const commandPaletteWords = {
   knows: { label: 'What the leader knows', detail: 'matchIndex, nextIndex' },
   properties: { label: 'Properties', detail: 'what Raft guarantees, and whether it holds' },
   themeOverridden: (theme: string) => `${theme}: no effect while high-contrast mode is on`,
+  notImportedLogs: 'of the simulated run, not of the imported logs',
   network: { label: 'Network and disks', detail: 'latency, loss, delays' },
   lab: { label: 'The raftos lab, by hand', detail: 'three terminals: crash the leader yourself' },
   ownLogs: { label: 'Logs of your own cluster', detail: 'etcd, hashicorp/raft, Jepsen' },

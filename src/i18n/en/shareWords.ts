@@ -31,6 +31,8 @@ const linkErrors: SentenceBuildersByKind<ShareLinkErrorReason> = {
 export const shareWords = {
   title: 'Share',
   detail: 'This link opens your run, ready to be continued.',
+  notImportedLogs:
+    'Imported logs can’t be shared. This link opens a simulated run. For a report on the logs, run raft-playground check-logs.',
   localOnly: 'This address works only on this device. On another, replace the part before # with the playground’s address there.',
   link: 'Link',
   copied: 'Copied',

@@ -10,7 +10,7 @@ import { dropFiles, pasteText } from './support/fileTransfers.ts';
 import { drawFramesUntil } from './support/time.ts';
 import { provideWebWorkers } from './support/webWorkers.ts';
 import { findDialog, textOf, topBar } from './support/queries.ts';
-import { clickIn, openMenu, replaceText, user } from './support/input.ts';
+import { chooseFromFind, clickIn, openMenu, replaceText, user } from './support/input.ts';
 import { openPage, settle } from './support/page.tsx';
 
 /** In these logs n1 leads term 2 and is killed, n3 leads term 3 and hands over to n1, and then all nodes stop. */
@@ -209,4 +209,17 @@ it('doesn’t show a history as correct if that assumes an initial value', async
   await shownPart('Whole history of key 1');
   expect(textOf(topBar())).toContain('Assumes an initial value');
   expect(screen.getByText('A reply shows a value that no operation had written.').parentElement?.textContent).toContain('key 2 began as 7');
+});
+
+it('says that Share and the exports of the run leave out the imported logs', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  await dropFiles(etcdLogs('n1.log'));
+  await shownPart('Why the leader changed');
+  await clickIn(topBar(), /^Find/);
+  await user.paste('Download this run');
+  expect(textOf(await screen.findByRole('option', { name: /^Download this run as a scenario/ }))).toContain('not of the imported logs');
+  await user.keyboard('{Escape}');
+  await chooseFromFind('Share');
+  expect(textOf(await findDialog('Share'))).toContain('Imported logs can’t be shared.');
 });

@@ -17,7 +17,7 @@ import { sendCommandAndNotify } from '../state/clusterActions.ts';
 import { navigateToLab } from '../state/lab/openLab.ts';
 import { layoutStore, setLayoutPreferences, textSizes } from '../state/layoutStore.ts';
 import { playbackSpeeds, setSpeedByCommand } from '../state/stepping.ts';
-import { showOverlayPage } from '../state/mode.ts';
+import { screenStore, showOverlayPage } from '../state/mode.ts';
 import { showPanel } from '../state/uiStore.ts';
 import { type PageAction, type PageActionId, allPageActions, type PageActionContext, shortcutLabel } from './actions.ts';
 import { isPanelAvailable, logsPanel, type PanelDefinition, sidePanels, timelinePanel } from './panels.ts';
@@ -87,6 +87,9 @@ export type GlossaryTermId = keyof LazyDialogWords['glossary']['terms'];
  * only show them and never hide them.
  */
 const omittedActions: readonly PageActionId[] = ['selectNode', 'palette', 'logs', 'timeline', 'hunt'];
+
+/** Actions that export the simulated run, even while imported logs cover it. */
+const exportActions: readonly PageActionId[] = ['share', 'export', 'copy', 'copyTest', 'clip', 'schedule'];
 
 /**
  * Returns the items that the command palette lists before the user types: the most common ones, grouped under Show, Do, Open and
@@ -172,12 +175,14 @@ export function toSearchablePaletteItem(item: PaletteItem): PaletteItem & Search
 
 function actionItem(tools: PaletteContext, action: PageAction): PaletteItem {
   const { names, groups } = tools.asked.actions;
-  const { label, detail } = tools.asked.find.split(names[action.id]);
+  const { find } = tools.asked;
+  const { label, detail } = find.split(names[action.id]);
+  const omitsLogs = screenStore.getState() === 'foreign' && exportActions.includes(action.id);
   const isOverridden = tools.isHighContrast && ['themeLight', 'themeDark'].includes(action.id);
   return {
     id: action.id,
     label,
-    detail: isOverridden ? tools.asked.find.themeOverridden(detail) : detail,
+    detail: isOverridden ? find.themeOverridden(detail) : omitsLogs ? find.notImportedLogs : detail,
     also: [`${action.id} ${groups[action.group]}`],
     run: () => action.run(tools, ''),
     ...(action.keys.length === 0 ? {} : { printedKeys: shortcutLabel(action) }),

@@ -21,6 +21,7 @@ import { buildEmbedSnippet, type EmbedPanel, embedPanels, defaultEmbedOptions } 
 import { useLazyDialogWords, useWords } from '../../state/language.tsx';
 import { useClusterState, usePage } from '../../state/PageProvider.tsx';
 import { layoutStore } from '../../state/layoutStore.ts';
+import { useMode } from '../../state/mode.ts';
 import { openDialog } from '../../state/uiStore.ts';
 import { ImageExport } from './picture/ImageExport.tsx';
 import type { ExportableViews } from './picture/OffscreenImageContent.tsx';
@@ -249,6 +250,7 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
   const page = usePage();
   const { share: words } = useLazyDialogWords();
   const [bounds] = useState(rightColumnBounds);
+  const showsImportedLogs = useMode() === 'foreign';
   const isRecording = useClusterState(({ story }) => story?.recording !== undefined);
   const [held, setHeld] = useState<ShareLinkOptions>(() => ({
     branches: true,
@@ -271,7 +273,12 @@ export function ShareDialog({ onClose, pictured }: { onClose: () => void; pictur
   }, [link, isRecording]);
   const several = page.first.store.getState().frame.branches.length > 1;
   return (
-    <Dialog title={words.title} detail={words.detail} onClose={onClose} {...(bounds === null ? {} : { over: bounds })}>
+    <Dialog
+      title={words.title}
+      detail={showsImportedLogs ? words.notImportedLogs : words.detail}
+      onClose={onClose}
+      {...(bounds === null ? {} : { over: bounds })}
+    >
       <div className={styles.top}>
         <CopyableLinkField link={link} />
         <div>
