@@ -104,7 +104,9 @@ describe('MongoDB', () => {
   });
 
   it('asks about the member that was cut off, and not about one that was only restarted', () => {
-    expect(words.open(reportOf('mongodb-secondary-partitioned'), undefined)?.text).toContain('between n3 and another node');
+    expect(words.open(reportOf('mongodb-secondary-partitioned'), undefined)?.text).toContain(
+      'from n3 to another node. 27017 is the default port.',
+    );
     expect(words.open(reportOf('mongodb-wiped-member'), undefined)).toBeNull();
   });
 

@@ -104,9 +104,13 @@ const questions: Readonly<Record<LeaderLossCause, (who: string, program: ServerP
   }),
 };
 
+/** The suggested commands use the program's default port, which the cluster may have changed. */
+const defaultPortNote = (program: ServerProduct): string =>
+  program === 'other' ? '' : ` ${systemAdvice[program].peerPort} is the default port.`;
+
 function networkQuestion(who: string, program: ServerProduct): OpenQuestion {
   return {
-    text: `Where the packets were lost. Test the connection between ${who} and another node.`,
+    text: `Where the packets were lost. Test the connection from ${who} to another node.${defaultPortNote(program)}`,
     command: `ping -c 100 -i 0.2 OTHER; nc -vz OTHER ${systemAdvice[program].peerPort}`,
   };
 }
@@ -122,12 +126,12 @@ function electionQuestion(program: ServerProduct, statements: readonly LeaderLos
     return { text: `Whether ${outsider} was removed, or has a new id. Compare the nodes’ lists of members.`, ...memberList(program) };
   if (disconnected !== '')
     return {
-      text: `Why ${disconnected} didn’t hear the leader. Check that it is still a member, and that the leader can connect to it.`,
+      text: `Why ${disconnected} didn’t hear the leader. Check that it is still a member, and that the leader can connect to it.${defaultPortNote(program)}`,
       command,
     };
   if (silent !== undefined)
     return {
-      text: `Why ${formatMemberNames(silent.whom, 'the others')} didn’t answer. Check that each node runs and can be reached.${program === 'etcd' ? ' A member that still has a leader also ignores such requests.' : ''}`,
+      text: `Why ${formatMemberNames(silent.whom, 'the others')} didn’t answer. Check that each node runs and can be reached.${defaultPortNote(program)}${program === 'etcd' ? ' A member that still has a leader also ignores such requests.' : ''}`,
       command,
     };
   if (behind !== '')
