@@ -195,6 +195,10 @@ test('imported logs prefill an experiment, Stop ends its workers, and Back retur
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('dotWorker'))).toEqual([]);
   await page.goBack();
   await expect(page.getByRole('region', { name: 'Why the leader changed' })).toBeVisible();
+  await page.getByRole('button', { name: 'Would a shorter timeout do?' }).click();
+  await expect(page.getByRole('textbox', { name: 'nodes', exact: true })).toHaveValue('9');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(page.getByRole('button', { name: /^Your numbers/ })).toContainText('nodes that fail 1 (assumed)');
 });
 
 test('lesson 3 links to the paper’s experiment, and Esc returns to the lesson’s summary', { tag: '@full' }, async ({ page }) => {

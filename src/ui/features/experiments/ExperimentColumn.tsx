@@ -66,7 +66,7 @@ export function ExperimentHeader({ onFile }: { onFile: () => void }) {
 /** Shows the inputs for the experiment's fields. If `collapsible` is true, it shows only their values, and a click opens them in a dialog. */
 export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
   const words = useExperimentWords();
-  const { question } = useExperiment((state) => state.input);
+  const { question, origins } = useExperiment((state) => state.input);
   const [isOpen, setOpen] = useState(false);
   const values = useExperiment((state) => state.plan.values);
   const system = useExperiment((state) => state.plan.system);
@@ -95,6 +95,7 @@ export function ExperimentFields({ collapsible }: { collapsible: boolean }) {
           {question.fields.map((field) => (
             <span key={field.name}>
               {translateToPageLanguage(field.label)} <b>{words.value(field.name, valueOf(field))}</b>{' '}
+              {origins?.[field.name] === 'assumed' && `(${words.fields.origins.assumed}) `}
             </span>
           ))}
         </span>

@@ -27,7 +27,9 @@ export function TrialSummary({ isOpen }: { isOpen: boolean }) {
   const trial = useExperiment((state) => state.played);
   const advice = useExperiment(({ answer, count }) => (isOpen ? words.status(plan, answer, count).headline : null));
   const reason = trial === null ? null : plainText(words.why(trial));
-  const text = advice ?? (trial === null ? words.run.none(plan) : `${words.plot.thisOne(trial.dot.ms)} ${reason}`);
+  const hasDots = useExperiment(({ columns }) => columns.some((trials) => trials.some(({ ms }) => ms !== null)));
+  const hint = hasDots ? words.run.none(plan) : '';
+  const text = advice ?? (trial === null ? hint : `${words.plot.thisOne(trial.dot.ms)} ${reason}`);
   return (
     <>
       <p className={styles.summary} title={text}>

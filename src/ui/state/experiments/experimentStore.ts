@@ -318,8 +318,16 @@ export function openBuiltInExperiment(id: string): void {
 let pageBehindExperiment: 'foreign' | null = null;
 screenStore.subscribe(() => (pageBehindExperiment = null));
 
+const questionByReport = new WeakMap<LeaderChangeReport, ExperimentInput['question']>();
+
+/** Shows the experiment for a report on imported logs. If that is still the current experiment, it keeps the values that the user typed. */
 export async function openExperimentFromLogs(report: LeaderChangeReport): Promise<void> {
-  showExperiment(experimentFromLogs(report, (await loadWords('numbers')).ofLogs(report)));
+  const { ofLogs } = await loadWords('numbers');
+  const current = experimentStore.getState().input;
+  const input =
+    questionByReport.get(report) === current.question ? { ...current, trial: null } : experimentFromLogs(report, ofLogs(report));
+  questionByReport.set(report, input.question);
+  showExperiment(input);
   pageBehindExperiment = 'foreign';
 }
 
