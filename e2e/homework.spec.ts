@@ -240,6 +240,27 @@ test.describe('a student', () => {
     expect(notice && notice.y + notice.height, 'the notice of the new branch is above the buttons').toBeLessThan(acts?.y ?? 0);
   });
 
+  test('on a phone sees that the task is passed, and gets the link back by undoing a restart', { tag: '@full' }, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const playground = new Playground(page);
+    const { sheet } = await begin(playground, { allowed: ['timeout'], text: 'Elect\nanother\nleader\nby\nhand.' });
+    await page.getByRole('button', { name: 'Trigger timeout' }).click();
+    await expect(sheet).toContainText('your actions 1');
+    await playground.cluster.run(100);
+    await expect(sheet.getByText(homeworkWords.task.done).and(page.locator('p:not([aria-live] *, [aria-live])'))).toBeInViewport({
+      ratio: 1,
+    });
+
+    await sheet.getByRole('button', { name: 'Hand in' }).click();
+    const link = sheet.getByRole('textbox', { name: 'Link' });
+    const handedIn = await link.inputValue();
+    await sheet.getByRole('button', { name: homeworkWords.task.reset }).click();
+    await expect(sheet).toContainText(homeworkWords.task.outdated);
+    await playground.key('ControlOrMeta+z');
+    await expect(link).toHaveValue(handedIn);
+    await expect(sheet.getByRole('button', { name: /^Cop/ })).toHaveText('Copy');
+  });
+
   test('can continue their saved attempt from the task’s link', { tag: '@full' }, async ({ page }) => {
     const playground = new Playground(page);
     const { sheet, follower, link } = await begin(playground, { allowed: ['timeout'] });

@@ -54,7 +54,6 @@ function goal(of: TaskGoal): RichText {
   return buildSentenceForKind(goals, of);
 }
 
-const firstUnmetGoal = ({ goals: all }: TaskProgress): GoalProgress | undefined => all.find(({ holds }) => !holds);
 /** Truncates a student's name for use in a sentence. */
 const shortName = (name: string): string => truncateText(name, 40);
 
@@ -62,8 +61,10 @@ const shortName = (name: string): string => truncateText(name, 40);
 const verdictNotes: SentenceBuildersByKind<TaskVerdict | UngradableAnswer> = {
   passed: () => [],
   notYet: (reached) => {
-    const lacks = firstUnmetGoal(reached);
-    return lacks === undefined ? [] : say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}`;
+    const [lacks, ...others] = reached.goals.filter(({ holds }) => !holds);
+    if (lacks === undefined) return [];
+    const more = others.length === 0 ? '' : ` (and ${countWithNoun(others.length, 'more unmet goal')})`;
+    return say`${lacks.first === null ? 'not reached' : 'reached, but undone later'}: ${goal(lacks.goal)}${more}`;
   },
   overLimit: ({ of, most }) =>
     of === 'actions' ? say`more than ${countWithNoun(most, 'action')}` : say`longer than ${formatMsAsSeconds(most)} s`,

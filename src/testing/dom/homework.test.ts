@@ -74,8 +74,10 @@ it('carries a task from the form to two students, and their answers to the table
   await clickIn(sheet(), 'Change the name');
   await fill(sheet(), 'Your name', 'Ben');
   await clickIn(sheet(), 'Start');
-  await cluster.step({ crash: 'S1' });
   await clickIn(sheet(), 'Hand in');
+  expect(textsIn(sheet(), 'strong')).toEqual(['Not yet. Not reached: S1 is down (and 1 more unmet goal).']);
+  await cluster.step({ crash: 'S1' });
+  await clickIn(sheet(), 'Hand in again');
   expect(textsIn(sheet(), 'strong')).toEqual(['Not yet. Not reached: S3 is down.']);
   const bensLink = linkIn(sheet());
 

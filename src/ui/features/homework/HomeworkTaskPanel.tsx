@@ -259,12 +259,18 @@ function useCurrentSubmission(task: HomeworkTask, name: string, ticks: string, s
   }, [page, task, name, deciding, ticks, submitted]);
 }
 
+/** Returns whether a link that was handed in still has the run's actions and verdict. Looking back at the run changes neither. */
+function stillDescribes(handedIn: GradedSubmission, now: GradedSubmission | null, summary: (verdict: TaskVerdict) => string): boolean {
+  if (now === null) return false;
+  return (now.work === handedIn.work && summary(now.verdict) === summary(handedIn.verdict)) || isRewoundFrom(now.wholeRun, handedIn.run);
+}
+
 /** Shows a task in progress: its goals, the actions and time used and, after handing in, the answer link with its verdict. */
 function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const { task } = view;
   const page = usePage();
   const { task: words, goal, summary } = useHomeworkWords();
-  const [last, setLast, isNew] = useCopiedLinkState<GradedSubmission | 'outdated'>(`${view.mark.link} ${name}`);
+  const [last, setLast, isNew] = useCopiedLinkState<GradedSubmission>(JSON.stringify([view.mark.link, name]));
   // Select as JSON, so that frames with unchanged goals cause no re-render.
   const goals = JSON.parse(
     useClusterState((state) =>
@@ -278,13 +284,11 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   );
   const now = useCurrentSubmission(task, name, goals.map(({ reached }) => reached).join(), last);
   const verdict = now?.verdict ?? null;
-  const submitted = last === 'outdated' ? null : last;
-  // Withdraw the link once it no longer matches the run's actions and verdict. Looking back at the run doesn't change it.
-  if (submitted !== null) {
-    const isSame = now?.work === submitted.work && summary(now.verdict) === summary(submitted.verdict);
-    const isLookingBack = now !== null && isRewoundFrom(now.wholeRun, submitted.run);
-    if (!isSame && !isLookingBack) setLast('outdated');
-  }
+  const isOutdated = last !== null && !stillDescribes(last, now, summary);
+  const submitted = isOutdated ? null : last;
+  // A link that returns, as after Undo, must not overwrite the clipboard again.
+  const [withdrawn, setWithdrawn] = useState<GradedSubmission | null>(null);
+  if (isOutdated && withdrawn !== last) setWithdrawn(last);
   const result = useRef<HTMLDivElement>(null);
   // Newer browsers return a promise here, which React would call as the effect's cleanup.
   useEffect(() => {
@@ -299,7 +303,7 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
   const passedText = isPassed && submitted === null && (isDone ? words.done : words.doneEarlier);
   const announcements = [
     passedText,
-    last === 'outdated' && words.outdated,
+    isOutdated && words.outdated,
     submitted !== null && `${summary(submitted.verdict)} ${words.handed(name)}`,
     rejection !== null && !isBefore ? rejection : isRewound && words.rewound,
   ];
@@ -308,19 +312,19 @@ function TaskInProgress({ view, name }: { view: TaskView; name: string }) {
       <LiveAnnouncement text={announcements.filter(Boolean).join(' ')} minIntervalMs={0} onlyNewSentences />
       <GoalList label={words.goals} of={words.of} was={words.was} goals={goals} />
       <p className={styles.small}>{words.allowed(task.allowed, forbidden)}</p>
-      {passedText !== false && <p>{passedText}</p>}
-      {last === 'outdated' && <p className={styles.small}>{words.outdated}</p>}
+      {isOutdated && <p className={styles.small}>{words.outdated}</p>}
       {submitted !== null && (
         <div ref={result} className={styles.handed}>
           <p>
             <strong>{summary(submitted.verdict)}</strong>
           </p>
           <p className={styles.small}>{words.handed(name)}</p>
-          <CopyableLinkField link={pageUrlWithHash(submitted.link)} copiesAtOnce={isNew} />
+          <CopyableLinkField link={pageUrlWithHash(submitted.link)} copiesAtOnce={isNew && withdrawn !== submitted} />
         </div>
       )}
-      {/* The footer stays in view, so it has the limits and any reason why the answer can't be handed in. */}
+      {/* The footer stays in view, so it has the limits, and says whether the answer is ready to be handed in. */}
       <div className={styles.foot}>
+        {passedText !== false && <p className={styles.footNotice}>{passedText}</p>}
         {isBefore && <p className={`${styles.small} ${styles.warning}`}>{words.before}</p>}
         {rejection !== null && !isBefore && (
           <div className={styles.footNotice} data-testid="rejection">
