@@ -1,6 +1,7 @@
 /** DOM tests of the automatic clients: the dialog that adds one, and the *Clients* tab. */
 import { fireEvent, screen, within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
+import { autoClientWords } from '../../i18n/en/autoClientWords.ts';
 import { labelled, textsIn } from './support/queries.ts';
 import { user } from './support/input.ts';
 import { openSampleRun } from './support/sampleRun.ts';
@@ -60,4 +61,13 @@ it('starts a client with the settings in the dialog, shows its operations, and s
 
   await user.click(labelled('Stop Bob'));
   expect(textsIn(document, '[data-testid^=lane-]').toSorted()).toEqual(['Bobstopped', 'c1session']);
+});
+
+it('labels only those times on the axis whose labels fit between its edges', async () => {
+  const { cluster } = await openSampleRun({ panel: 'clients' });
+  await cluster.step({ startClient: { client: 'c1', thinkMs: [5000, 5000] } });
+  await cluster.step({ run: 2000 - (await cluster.now()).time });
+  const labels = textsIn(labelled(autoClientWords.lanes), 'line + text');
+  expect(labels.at(-1)).toBe('2.0');
+  expect(labels).not.toContain('0.0');
 });

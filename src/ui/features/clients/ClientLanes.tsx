@@ -99,16 +99,20 @@ function ScrollingLanes({
   return (
     <>
       <clipPath id={clip}>
-        <rect x={0} y={0} width={width} height={height} />
+        <rect x={0} y={0} width={width} height={axis} />
+        <rect x={0} y={axis} width={width + RIGHT_MARGIN} height={AXIS_HEIGHT} />
       </clipPath>
       <g clipPath={`url(#${clip})`}>
         <g ref={group}>
           {axisTicks(scale).map((time) => (
             <g key={time} transform={`translate(${timeToX(time, scale).toFixed(1)} 0)`}>
               <line y1={0} y2={axis} className={styles.grid} />
-              <text y={axis + 15} className={styles.moment}>
-                {formatSeconds(time, span)}
-              </text>
+              {/* Leave out a label that an edge would cut to another number. */}
+              {time <= now && timeToX(time, scale) >= RIGHT_MARGIN && (
+                <text y={axis + 15} className={styles.moment}>
+                  {formatSeconds(time, span)}
+                </text>
+              )}
             </g>
           ))}
           {bars.map((lane, i) => (
