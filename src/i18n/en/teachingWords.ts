@@ -142,6 +142,7 @@ export const presenterWords = {
   /** Shown if the browser blocks the pop-up window for the notes. */
   noWindow: 'Your browser blocked the notes window. Allow pop-ups for this page, then press N again.',
   hands,
+  votingClosed: 'Voting has closed.',
   howToCount: 'Press a letter, then type the number of hands.',
   oneMore: (answer: string, count: number) => `${answer}: ${hands(count)}, one more`,
   oneLess: (answer: string) => `One hand less for: ${answer}`,

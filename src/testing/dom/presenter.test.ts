@@ -94,6 +94,15 @@ it('counts two votes in a lecture, which the speaker notes follow and control', 
   expect(await cluster.now()).toMatchObject({ leader: null, time: 18 });
 });
 
+it('stops asking for hands while the outcome of a question plays', async () => {
+  const { page } = await openPage({ address: '#talk=50' });
+  await user.keyboard('{PageDown}{PageDown}{PageDown}');
+  expect(slide().textContent).toContain('Press a letter');
+  vi.spyOn(page, 'play').mockReturnValue();
+  await user.keyboard('{PageDown}');
+  expect(textsIn(slide(), 'h2, ul + p')).toEqual(['Who will lead term 2?', 'Voting has closed.']);
+});
+
 it('plays a task’s solution, and goes on from the summary to the plan’s next lesson', async () => {
   const { cluster, page } = await openPage({ address: '#talk=50' });
   await settleAfter(openLesson(page, 'first-election', 4));

@@ -83,7 +83,7 @@ function AnswersToCount({ answers, right }: AnswersToCountProps) {
 }
 
 /** Shows the total count, or how to count, below a question. After the reveal, shows how many answered correctly. */
-function PollSummary({ right }: Pick<AnswersToCountProps, 'right'>) {
+function PollSummary({ right, isClosed = false }: { right: number | null; isClosed?: boolean }) {
   const words = usePresenterWords();
   const { hands, earlier } = useHands();
   const all = sumOf(hands);
@@ -91,7 +91,7 @@ function PollSummary({ right }: Pick<AnswersToCountProps, 'right'>) {
     const before = sumOf(earlier) > 0 ? words.rightHandsBefore(earlier[right] ?? 0, sumOf(earlier)) : '';
     return all > 0 && <p className={styles.hands}>{`${words.rightHands(hands[right] ?? 0, all)} ${before}`.trim()}</p>;
   }
-  return <p className={styles.hands}>{all > 0 ? words.hands(all) : words.howToCount}</p>;
+  return <p className={styles.hands}>{all > 0 ? words.hands(all) : isClosed ? words.votingClosed : words.howToCount}</p>;
 }
 
 /**
@@ -121,7 +121,7 @@ function SlideExtraView({ extra }: { extra: SlideExtra }) {
       return (
         <>
           <AnswersToCount {...extra} />
-          <PollSummary right={extra.right} />
+          <PollSummary {...extra} />
         </>
       );
     case 'goals':

@@ -32,8 +32,8 @@ export interface Slide {
 
 /** The content below the text of a slide in presentation mode, such as a question's possible answers or a task's goals. */
 export type SlideExtra =
-  /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. */
-  | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null }
+  /** Answers for a show of hands. `right` is the index of the correct one, or null until it is revealed. `isClosed` is true while the outcome plays. */
+  | { readonly is: 'answers'; readonly answers: readonly string[]; readonly right: number | null; readonly isClosed?: boolean }
   /** The rules that decided the outcome. `right` is the index of the correct answer to the previous step's question. */
   | { readonly is: 'rules'; readonly step: RevealAnswerLessonStep; readonly right: number }
   | { readonly is: 'goals'; readonly step: TaskLessonStep };
@@ -67,12 +67,12 @@ export function buildLessonSlide(
     case 'predict':
       if (phase === 'told') return outcomeSlide(step, words);
       return phase === 'plays' || isQuestionShown(lesson.id, at, step, asked)
-        ? questionSlide(step, words)
+        ? questionSlide(step, words, phase === 'plays')
         : { title: null, text: [step.words], extra: null };
     case 'reveal': {
       const question = lesson.steps[at - 1];
       if (question?.kind !== 'predict') return { title: step.title, text: [], extra: null };
-      if (phase === 'plays') return questionSlide(question, words);
+      if (phase === 'plays') return questionSlide(question, words, true);
       const right = correctOptionIndex(question);
       const answer = formatChoice(pollOptionsOf(question)[right] ?? null, question, words);
       return {
@@ -91,12 +91,17 @@ export function buildLessonSlide(
   }
 }
 
-function questionSlide(step: PredictionLessonStep, words: SlideUiTexts): Slide {
+function questionSlide(step: PredictionLessonStep, words: SlideUiTexts, isClosed = false): Slide {
   return {
     ...(step.words !== '' && { context: step.words }),
     title: step.question,
     text: [],
-    extra: { is: 'answers', answers: pollOptionsOf(step).map((choice) => formatChoice(choice, step, words)), right: null },
+    extra: {
+      is: 'answers',
+      answers: pollOptionsOf(step).map((choice) => formatChoice(choice, step, words)),
+      right: null,
+      ...(isClosed && { isClosed }),
+    },
   };
 }
 
