@@ -112,6 +112,22 @@ test('fuzzing finds a known bug, and its run opens with the mistake, without it,
 /** A fuzzing round's budget, enough to find the broken line. It counts events, so it doesn't depend on the machine's speed. */
 const HUNT_EVENTS = 20_000;
 
+test('a reload of the replay by the correct rules fuzzes the broken code again', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  const desk = await EditorPageObject.open(page, HUNT_EVENTS);
+  const column = page.getByTestId('found');
+  await desk.change('isFree && isUpToDate', 'isFree && true');
+  await page.getByRole('button', { name: /^Found in the background/ }).click({ timeout: 60_000 });
+  await column.getByRole('button', { name: 'Without the mistake' }).click();
+  await expect(page.getByTestId('who-runs')).toHaveText('No node runs this.');
+  await desk.playground.idle();
+  await page.reload();
+  await expect(column).toBeVisible();
+  expect(await column.textContent()).not.toContain(fuzzWords.background.nothing);
+  await expect(column).toContainText(`Your line ${builtInRaftLineOf('isFree && isUpToDate')} did it.`, { timeout: 60_000 });
+  await expect(page.getByTestId('who-runs')).toHaveText('No node runs this.');
+});
+
 test('the background fuzzer names the broken line, and says when it is fixed', { tag: '@full' }, async ({ page }) => {
   test.slow();
   const desk = await EditorPageObject.open(page, HUNT_EVENTS);

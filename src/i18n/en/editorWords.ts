@@ -138,6 +138,7 @@ export const editorWords = {
     lastWhole: 'The nodes run your last valid code.',
     look: (line: number) => `Line ${line}`,
     lookTitle: 'Go to the problem (F8)',
+    unused: 'No node runs this.',
     run: (running: readonly NodeId[], all: number) => {
       if (running.length === 0) return '';
       if (running.length === all && all > 2) return `All ${spellNumber(all)} nodes run this.`;

@@ -103,7 +103,7 @@ const sentences: SentenceBuildersByKind<EngineRefusalReason> = {
   notMade: (of) => say`This run can’t be replayed: ${of.error}.`,
   codeStuck: () =>
     say`The code didn’t come back for a second, so the page ended it. Look for a regular expression or a list that grows without end.`,
-  codeNotRun: () => say`It has code of its own, and you chose not to run that.`,
+  codeNotRun: () => say`This run has code of its own, and you chose not to run that.`,
   sandboxFailed: (of) => [describeSandboxError(of.error)],
   downloadFailed: () => [fatalErrorWords.missing],
   atRest: () => say`Nothing more will happen on its own. Restart a node or send a command.`,

@@ -133,6 +133,7 @@ export function RunningCodeStatus() {
   const busy = useEditorSyncState((state) => state.busy);
   const refused = useEditorSyncState(({ checked }) => checked?.runs === false);
   const rule = useClusterState(({ setup }) => setup.cluster.code?.rule !== undefined);
+  const isUnused = useClusterState(({ setup }) => setup.cluster.code?.nodes?.length === 0);
   const all = useClusterState(({ frame }) => frame.nodes.length);
   const stopped = useClusterState(
     ({ frame }) => frame.nodes.filter(({ status, error }) => status === 'down' && error !== null).map(({ id }) => id),
@@ -146,8 +147,9 @@ export function RunningCodeStatus() {
   const line = useClusterState((state) => findCodeErrorEvent(state)?.slip?.line ?? null);
   const problem = busy ? null : refused ? diagnosticLine : (line ?? diagnosticLine);
   if (rule) return null;
+  const onNodes = isUnused ? words.unused : words.run(running, all);
   const isRed = !busy && !refused && stopped.length > 0;
-  const description = busy ? words.busy : refused ? words.lastWhole : isRed ? words.stopped(stopped) : words.run(running, all);
+  const description = busy ? words.busy : refused ? words.lastWhole : isRed ? words.stopped(stopped) : onNodes;
   return (
     <p className={styles.who} title={description}>
       {!busy && !refused && stopped.length === 0 && running.length > 0 && <Check size={14} className={styles.ok} aria-hidden />}

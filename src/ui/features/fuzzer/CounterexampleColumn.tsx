@@ -73,8 +73,9 @@ export function BackgroundFuzzStatus() {
   // A counterexample's run has its own nodes. While one is on the stage, keep fuzzing the nodes of the user's previous run.
   const previousNodes = useStore(previewStore, ({ returnTo }) => returnTo.fuzzer?.run.setup.cluster.code?.nodes?.join());
   const currentNodes = useClusterState(({ setup }) => setup.cluster.code?.nodes?.join());
-  const nodes = isStaged ? previousNodes : currentNodes;
-  const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_COLUMNS.includes(column) && nodes !== '';
+  // No node runs the code in a replay by the correct rules, which a reload or a link can reopen. Then fuzz it on all nodes.
+  const nodes = (isStaged ? previousNodes : currentNodes) || undefined;
+  const shouldFuzz = rule === undefined && !INCOMPLETE_CODE_COLUMNS.includes(column);
   const { phase, failure, runCounts, counterexample, isStale } = useBackgroundFuzz();
   useEffect(() => {
     const code = shouldFuzz && source !== null ? { text: source, ...(nodes !== undefined && { nodes: nodes.split(',') }) } : null;
@@ -119,12 +120,13 @@ export function BackgroundFuzzStatus() {
 export function CounterexampleColumn() {
   const page = usePage();
   const words = useFuzzerUiTexts();
-  const { counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
+  const { phase, counterexample: newest, fixed, stillFails, isStale } = useBackgroundFuzz();
   const staged = useFuzzStore((state) => state.staged);
   const backgroundWords = words.background;
   // Keep showing the counterexample that the user opened, even if the fuzzer has since found a better one.
   const isFixed = fixed !== null && (newest === null || staged?.isOutdated === true);
   const counterexample = isFixed ? null : (staged?.counterexample.run.cluster.code && staged.counterexample) || newest;
+  const hasSearched = !isStale && (phase === 'resting' || phase === 'stopped');
   const header = useRef<HTMLElement>(null);
   // The button that opened the column may be gone. The focus would then return to the editor, which doesn't scroll while it has it.
   useEffect(() => header.current?.focus({ preventScroll: true }), []);
@@ -141,7 +143,7 @@ export function CounterexampleColumn() {
             <X size={15} />
           </IconButton>
           {isFixed && <FixedNotice counterexample={fixed} isStale={isStale} />}
-          {counterexample === null && !isFixed && <p>{isStale ? backgroundWords.waits : backgroundWords.nothing}</p>}
+          {counterexample === null && !isFixed && <p>{hasSearched ? backgroundWords.nothing : backgroundWords.waits}</p>}
           {counterexample !== null && (
             <>
               <h2>{plainText(words.title(counterexample))}</h2>
