@@ -44,7 +44,7 @@ describe('an excerpt', () => {
     ['two-clusters', 2, ['a1 leads 2', 'b1 leads 2'], ['otherCluster']],
     ['restart', 1, [], []],
     ['trailing-spaces', 1, ['a1 leads 4'], []],
-    ['cut-history', 0, [], ['noBeginning']],
+    ['cut-history', 0, [], ['noBeginning', 'indexSkips']],
     ['cut-last-line', 2, [], ['halfLine']],
   ])('%s gives the expected nodes, leaders, violations and warnings, in either file order', (name, nodes, wanted, notes) => {
     const files = cases.get(name) ?? [];

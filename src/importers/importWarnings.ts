@@ -23,6 +23,8 @@ export type ImportWarningKind =
   | 'otherCluster'
   /** A client history starts in the middle. */
   | 'noBeginning'
+  /** A client history skips values of `:index`. Either it has been filtered, such as by key, or lines were lost. */
+  | 'indexSkips'
   /** A client history has a key or value both with and without quotes, such as `1` and `"1"`. They count as equal. */
   | 'mixedTypes'
   | 'empty'

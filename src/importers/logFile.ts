@@ -213,7 +213,7 @@ export class LogFileReader {
       lineStarts,
       firstLine,
       encoding,
-      isOpen: isOpen && !/[}\]]\s*$/.test(this.#rawLine(lastLine).slice(-10)),
+      isOpen: isOpen && !/[})\]]\s*$/.test(this.#rawLine(lastLine).slice(-10)),
       name: this.#source.name,
       format: this.format?.id ?? null,
       isServerLog: this.format?.isServerLog === true,

@@ -77,6 +77,8 @@ export function describeWarning(trace: Files, { kind, count, format, ms, archive
       return `${file}: nothing of this file is in the range that was chosen.`;
     case 'nothingTold':
       return `${where}: no line of this file tells anything of a cluster or its clients.`;
+    case 'indexSkips':
+      return `${where}: :index skips numbers${more}. That is normal for a single key’s history. If operations on this register are missing, the verdict may be wrong.`;
     case 'halfLine':
       return `${where} breaks off, or isn’t what its format has there${more}.`;
     case 'badField':

@@ -109,6 +109,8 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
     'Not decided: a node restarts in term 0. It has lost its term, unless it printed that line before it loaded its state. Print the "start" line after loading.',
   mayHaveRestarted: () =>
     'Not decided: a commit index falls, as it may after a restart. Add a group (?<start>…) that matches the first line of a process.',
+  beginningMissing: () =>
+    'Not decided: these lines would violate it, but an operation from before the first line could explain them. Check the whole history.',
   lastLineOpen: () =>
     'Not decided: the last line of a file would violate it, but that line may be cut off. If it’s whole, add a line break after it.',
 };

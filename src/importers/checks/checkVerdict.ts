@@ -111,6 +111,8 @@ export type CheckUndecidedReason =
   | 'maySpanRestore'
   /** Followed logs would violate the rule, but a line that is late could explain that. */
   | 'linesMayBeLate'
+  /** A client history would violate the rule, but an operation from before its first line could explain that. */
+  | 'beginningMissing'
   /** The last line of a file would violate the rule, but that line may be truncated. */
   | 'lastLineOpen'
   /** The rule would be violated if a line in which the user's expression finds no term is in the node's previous term. */

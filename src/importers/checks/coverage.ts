@@ -43,6 +43,7 @@ const WARNING_EFFECTS: Readonly<Record<ImportWarningKind, 'gap' | 'aside' | null
   repeated: null,
   otherCluster: null,
   noBeginning: null,
+  indexSkips: null,
   mixedTypes: null,
   timeNotNumber: null,
   timeInSeconds: null,

@@ -9,6 +9,7 @@ import type { Resumable } from '../../base/resumable.ts';
 import { createLinearizabilityChecker, type LinearizabilityChecker } from '../../checking/linearizability/linearizability.ts';
 import { dictSequentialSpec, type SequentialSpecification } from '../../checking/linearizability/objectModel.ts';
 import type { ImportedFile, ImportedOperation, ImportedTrace, ClientHistoryPosition, VersionedRegisterCall } from '../importedTrace.ts';
+import { lastLineNumber } from '../lines.ts';
 import type { LogCheckVerdict, NonLinearizableHistory, InitialRegisterValue, LogViolation, CheckUndecidedReason } from './checkVerdict.ts';
 import { firstUnreadLines } from './coverage.ts';
 import { jepsenRegisterModel } from './historyRegister.ts';
@@ -44,6 +45,7 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
   const initial: InitialRegisterValue[] = [];
   const firstUnread = firstUnreadLines(trace);
   let why: CheckUndecidedReason | null = null;
+  let doubt: { readonly why: CheckUndecidedReason; readonly conflict: LogViolation } | undefined;
   for (const { register, dict } of histories.values()) {
     const { key = '', asked, test } = (register[0] ?? dict[0])?.operation ?? {};
     const ofFile = files[asked?.file ?? -1]?.beginning ?? 'there';
@@ -62,10 +64,18 @@ export function* checkClientHistories(trace: ImportedTrace): Resumable<number, L
     if (result === 'undecided') why ??= 'searchLimit';
     // An operation on an unread line could explain any later response.
     else if (result.line > (firstUnread[asked?.file ?? -1] ?? Infinity)) why = 'inputUnread';
-    else found.push({ kind: 'notLinearizable', history: result });
+    else {
+      const conflict = { kind: 'notLinearizable', history: result } as const;
+      const file = files[asked?.file ?? -1];
+      // An operation that was invoked before the first line may have taken effect before it, or may do so at any later time.
+      if (beginning === 'missing') doubt ??= { why: 'beginningMissing', conflict };
+      else if (file?.isOpen === true && result.line === lastLineNumber(file)) doubt ??= { why: 'lastLineOpen', conflict };
+      else found.push(conflict);
+    }
   }
   const asked = operations.length;
   if (found.length > 0) return { check, result: 'violated', asked, count: found.length, found };
+  if (doubt !== undefined) return { check, result: 'undecided', asked, ...doubt };
   if (why !== null) return { check, result: 'undecided', asked, why };
   if (!operations.some(({ outcome }) => outcome === 'ok')) return { check, result: 'unasked', why: 'noAnswers' };
   // An unread line may be a read. In that case, leave the verdict to `weakenVerdictsIfIncomplete`.

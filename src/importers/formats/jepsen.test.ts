@@ -225,3 +225,39 @@ it('doesn’t list the new value of a failed compare-and-set as possible', () =>
   const held = expect.arrayContaining([{ line: 3, values: ['1'] }]) as unknown;
   expect(verdict(maps([...done('write', '1'), ...failed('cas', '[1 2]')]).join('\n'))).toMatchObject({ found: [{ history: { held } }] });
 });
+
+describe('a damaged history', () => {
+  const textOf = (...entries: readonly Entry[]): string =>
+    entries.map(([process, type, f, value]) => `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${value}\n`).join('');
+  const warningsOf = (text: string) => importTexts(text).warnings.map(({ kind, line }) => [kind, line]);
+
+  it('is never violated if it is correct, and only its beginning is missing', () => {
+    // The write of 3 takes effect first, although its reply comes after that of the write of 2.
+    const whole: Entry[] = [
+      [0, 'invoke', 'write', '3'],
+      ...done('write', '2', '2', 1),
+      [2, 'invoke', 'cas', '[2 4]'],
+      [0, 'ok', 'write', '3'],
+      [2, 'ok', 'cas', '[2 4]'],
+      ...done('read', 'nil', '4', 1),
+    ];
+    expect(verdict(textOf(...whole))?.result).toBe('holds');
+    expect(verdict(textOf(...whole.slice(4)))).toMatchObject({ result: 'undecided', why: 'beginningMissing' });
+  });
+
+  it('is undecided if a cut in its last line changes the value of a read', () => {
+    const whole = textOf(...done('write', '12'), ...done('read', 'nil', '12'));
+    expect(verdict(whole.slice(0, -1))?.result).toBe('holds');
+    for (const cut of [2, 3]) expect(verdict(whole.slice(0, -cut))).toMatchObject({ result: 'undecided', why: 'lastLineOpen' });
+    expect(verdict(`${whole.slice(0, -2)}\n`)?.result).toBe('violated');
+  });
+
+  it('gets a warning where its indexes skip', () => {
+    const lines = maps([...done('write', '1'), ...done('write', '2'), ...done('read', 'nil', '2')]);
+    expect(warningsOf(lines.toSpliced(2, 2).join('\n'))).toEqual([['indexSkips', 3]]);
+  });
+
+  it('gets a warning for the remains of two lines after a logger’s prefix', () => {
+    expect(warningsOf(textOf(...done('write', '1'), [3, 'invok', 'read', '3']))).toEqual([['halfLine', 3]]);
+  });
+});

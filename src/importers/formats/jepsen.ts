@@ -25,7 +25,7 @@ export const jepsenFormat: DetectableFormat = {
 /** Matches a text line such as `4 :invoke :cas [1 2]`. The lookahead excludes maps without commas, which have similar words. */
 const TEXT_OPERATION = /(?<!\S)(\d+|:(?!(?:type|value|f|error)\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:([\w-]+)\s*/;
 /** Matches the fragments of a damaged operation in the text outside a map. */
-const OPERATION_FRAGMENT = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|^\d+\s+:(?:i|o|f)/;
+const OPERATION_FRAGMENT = /:(?:invoke|ok|fail|info),?\s+:[a-z]|:type\s+:(?:invoke|ok|fail|info)\b|:process \d|(?:^| - )\d+\s+:(?:i|o|f)/;
 /** Matches a column of several words that isn't an EDN value followed by an error, and the columns after it. */
 const UNQUOTED_WORDS = /^((?!(?:nil|-?[\d.]+) )[^\s"[({#:]+ +\S[^\t]*)(.*)$/;
 const BEGINS_MAP = /^[[(]?(?:#[\w.]+ ?)?\{/;
@@ -188,6 +188,7 @@ class JepsenReader implements LogLineParser {
     const record = this.#record;
     const { process, type, f } = entry;
     if (index === 0 && this.#lastIndex > 0) this.#finishTest();
+    if (typeof index === 'number' && this.#seen.size > 0 && index > this.#lastIndex + 1) record.warnMissing('indexSkips');
     if (typeof index === 'number') this.#lastIndex = index;
     if (this.#seen.size === 0)
       record.beginning = typeof index === 'number' ? (index === 0 ? 'there' : 'missing') : this.#hasStartLine ? 'there' : 'unknown';
