@@ -13,7 +13,7 @@ import { type NamedFile, unpackArchives } from '../session/importedLogs/archives
 import { decodeBytes } from '../session/importedLogs/decodeBytes.ts';
 import { inspectLogFile, loadLogSources } from '../session/importedLogs/sources.ts';
 import { logImporterWords } from '../i18n/en/importerWords.ts';
-import { sampleForTestTier } from './sweep.ts';
+import { chooseByTestTier, sampleForTestTier } from './sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'limits-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -118,4 +118,27 @@ it.each([
   const files = [{ name, blob: new Blob([new Uint8Array(bytes)]) }];
   expect(await unpackArchives(files, 1.5 * log.length)).toHaveLength(1);
   expect(await troublesOf(files, 1.5 * log.length)).toEqual([expect.stringContaining('2 GB')]);
+});
+
+/** Returns the names that unpacking gives. A damaged archive stays in the list. */
+async function unpackedNames(...parts: Uint8Array[]): Promise<string[]> {
+  return (await unpackArchives([{ name: 'n1.log.gz', blob: new Blob(parts.map((part) => Uint8Array.from(part))) }])).map(
+    ({ name }) => name,
+  );
+}
+
+it('reports a gzip file as damaged wherever it is cut', async () => {
+  const packed = gzipSync(log);
+  const unnoticed: number[] = [];
+  for (let size = 20; size < packed.length; size += chooseByTestTier(13, 1))
+    if (!(await unpackedNames(packed.subarray(0, size))).includes('n1.log.gz')) unnoticed.push(size);
+  expect(unnoticed).toEqual([]);
+});
+
+it.each([
+  ['a second member', gzipSync('more\n')],
+  ['an empty member', gzipSync('')],
+  ['a line break', Buffer.from('\r\n')],
+])('doesn’t report a gzip file as damaged that is followed by %s', async (_, tail) => {
+  expect(await unpackedNames(gzipSync(log), tail)).toEqual(['n1.log']);
 });

@@ -151,13 +151,20 @@ const GUNZIP_CHUNK_BYTES = 1 << 16;
 /** Decompresses a gzip file. If the file is truncated, the data before the cut is kept. */
 async function gunzip({ name, blob }: NamedFile, budget: UnpackBudget, extracted: NamedFile<Blob>[]): Promise<void> {
   const parts: Blob[] = [];
+  // A gzip file can consist of several members, each of which ends with its size.
+  let memberBytes = 0;
   const stream = new Gunzip((part) => {
+    memberBytes += part.length;
     spend(budget, part.length, 0);
     if (part.length > 0) parts.push(new Blob([part]));
   });
+  stream.onmember = () => (memberBytes = 0);
   try {
     for (let at = 0; at < blob.size; at += GUNZIP_CHUNK_BYTES) stream.push(await readBytes(blob, at, at + GUNZIP_CHUNK_BYTES));
     stream.push(new Uint8Array(), true);
+    // The decompressor doesn't notice every cut. It also ignores up to three further bytes, such as a line break.
+    const end = new DataView(Uint8Array.from(await readBytes(blob, blob.size - 7, blob.size)).buffer);
+    if ([0, 1, 2, 3].every((at) => end.getUint32(at, true) !== memberBytes % 2 ** 32)) throw new RangeError('the archive is cut');
   } finally {
     if (parts.length > 0) extracted.push({ name: name.replace(/\.gz$/i, ''), blob: new Blob(parts) });
   }
