@@ -98,6 +98,7 @@ it('parseLogRange accepts timestamps, times of day or line numbers to match the 
     null,
     null,
   ]);
+  for (const impossible of ['24:00:04', '00:60:04', '00:00:99']) expect(parseLogRange(day, '00:00:02', impossible), impossible).toBeNull();
   // The date is required if the logs span several days.
   expect(parseLogRange({ ...day, to: day.to + 86_400_000 }, '00:00:02', '00:00:04')).toBeNull();
   const numbered = await findFullLogRange([file('line\n'.repeat(5))]);

@@ -106,9 +106,12 @@ export function parseLogRange(whole: LogSelectionRange, from: string, to: string
   return first.ms <= end ? { of: whole.of, from: first.ms, to: end } : null;
 }
 
+/** Matches an hour, minute or second that is too large, which `parseTimestamp` would carry over to the next unit. */
+const IMPOSSIBLE_TIME = /(?<!:)(?:2[4-9]|[3-9]\d):\d\d:\d\d|\d:[6-9]\d:\d\d|\d:\d\d:(?:6[1-9]|[7-9]\d)/;
+
 /** Gives a time without a date or a year the one that puts it within the logs, or else nearest to them. It is NaN if several do. */
 function parseRangeTime(whole: LogSelectionRange, text: string): Timestamp {
-  const { ms, resolution } = parseTimestamp(text) ?? { ms: NaN, resolution: 1 };
+  const { ms, resolution } = (IMPOSSIBLE_TIME.test(text) ? null : parseTimestamp(text)) ?? { ms: NaN, resolution: 1 };
   const distance = (time: LogTimeMs): number => Math.max(0, whole.from - (time + resolution - 1), time - whole.to);
   const [best = NaN, second = NaN] = [...new Set(possibleTimes(whole, ms))].sort((a, b) => distance(a) - distance(b));
   return { ms: distance(second) === 0 ? NaN : best, resolution };
