@@ -71,6 +71,13 @@ describe('a log file', () => {
       ]);
   });
 
+  it('keeps its times if the first line is cut between its date and its time', () => {
+    const [n1 = '', n2 = ''] = ['n1', 'n2'].map((node) => decode(sampleBytes(`systems/nuraft/${node}.log`), 'utf-8'));
+    const cut = n1.slice(n1.search(/[\d:.]+ \[ \d+ \] \{\} <Warning> RaftInstance: Election timeout/));
+    expect(cut).toMatch(/^\d\d:\d\d:\d\d\./);
+    expect(importTexts(cut, n2).files.map(({ clock }) => clock)).toEqual(['date', 'date']);
+  });
+
   it('with a receive timestamped before its send gets a clock skew warning, and keeps causal order', () => {
     const trace = importTexts(
       '@raft {"n":"S1","t":900,"send":{"type":"RequestVote","to":"S2"}}\n',

@@ -53,6 +53,8 @@ export class LogFileLayout {
   readonly #hardWrapping: HardWrapping | null;
   /** The first line, if the paste seems to start in the middle of a line. Its leading text then isn't the name of a writer. */
   readonly #partialFirstLine: string | undefined;
+  /** The first line, if only it lacks a date, as after a cut inside its timestamp. Its time is ignored. */
+  readonly #firstLineWithoutDate: UnwrappedLine | undefined;
   /** The offset in ms from a wrapper's time to the program's own clock, which may use another time zone. */
   readonly #shift: number = 0;
   /** The program's own time in the last line that had one. It gives the year to a wrapper's time. */
@@ -76,6 +78,11 @@ export class LogFileLayout {
       !isUnnamed(first) && rest.length > 0 && rest.every(isUnnamed) && !hasKnownPrefix(first) ? first.trim() : undefined;
     // A user's regular expression is written for the raw lines, so don't unwrap them.
     const lines = format.id === 'expression' ? [] : stripped.map((found, i) => this.#withWriter(found, head[i] ?? ''));
+    const [opening, ...later] = lines
+      .map(({ text, time }) => format.stampOf(text) ?? parseWrapperTimestamp(time))
+      .map((stamp) => stamp && timestampCompletenessOf(stamp.ms));
+    const losesDate = opening === 'day' && later.includes('date') && !later.includes('day');
+    this.#firstLineWithoutDate = losesDate ? lines[0] : undefined;
     // If a line's only timestamp is in its prefix, that is really the program's own, in a form that the format doesn't know.
     this.#isWrapped = lines.some(({ text, time }) => time !== '' && format.stampOf(text) !== null);
     this.zone = new TimeZoneResolver(
@@ -120,6 +127,7 @@ export class LogFileLayout {
 
   /** Returns the program's own timestamp if the line has one, else the wrapper's. */
   stampOf({ text, time, writer }: UnwrappedLine): Timestamp | null {
+    if (text === this.#firstLineWithoutDate?.text && time === this.#firstLineWithoutDate.time) return null;
     const own = this.ownStampOf(text);
     if (own !== null && time !== '') this.#lastTimes.set(writer, [own.ms, time]);
     const outer = own === null ? parseWrapperTimestamp(time) : null;
