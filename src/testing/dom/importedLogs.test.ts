@@ -211,6 +211,19 @@ it('doesn’t show a history as correct if that assumes an initial value', async
   expect(screen.getByText('A reply shows a value that no operation had written.').parentElement?.textContent).toContain('key 2 began as 7');
 });
 
+it('shows the warnings about a history beside its verdict', async () => {
+  await provideWebWorkers('logs');
+  await openPage();
+  const lines = [
+    '{:index 0 :process 0 :type :invoke :f :write :value 1}',
+    '{:index 1 :process 0 :type :ok :f :write :value 1}',
+    '{:index 4 :process 0 :type :invoke :f :read :value nil}',
+    '{:index 5 :process 0 :type :ok :f :read :value 2}',
+  ];
+  await dropFiles({ 'history.edn': lines.join('\n') });
+  expect(textOf(await shownPart('Linearizability'))).toContain('history.edn:3: :index skips numbers.');
+});
+
 it('says that Share and the exports of the run leave out the imported logs', async () => {
   await provideWebWorkers('logs');
   await openPage();

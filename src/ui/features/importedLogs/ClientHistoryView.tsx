@@ -73,6 +73,12 @@ export function LinearizabilityResult({ history }: { history: ImportedClientHist
           <dt>{words.answers}</dt>
           <dd>{words.counts(counts[0] ?? 0, counts[1] ?? 0, counts[2] ?? 0)}</dd>
         </div>
+        {trace.warnings.length > 0 && (
+          <div>
+            <dt>{all.troubles}</dt>
+            <dd>{trace.warnings.map((warning) => all.trouble(trace, warning)).join(' ')}</dd>
+          </div>
+        )}
       </dl>
     </section>
   );
