@@ -62,6 +62,7 @@ export const autoClientWords = {
     loss: { label: 'Loss', sentence: 'How many of its requests, and of their replies, never arrive.' },
     length: (where: string, most: number, found: number) =>
       `${where}: expected 1 to ${most} characters, found ${found === 0 ? 'nothing' : found}.`,
+    nodeName: (name: string) => `Name: ${name} is a node. Choose another name.`,
     standsStill: 'Rest: expected a rest, or messages that take time, of 0.001 ms at least; with neither, time could not advance.',
     alwaysLate: (ms: number) => `A reply can take ${ms} ms or more, so requests will time out even when all is well.`,
     actsAlready: (name: string) => `${name} is already running, and continues with these settings.`,

@@ -32,11 +32,12 @@ export function AddClientDialog({ onClose }: { onClose: () => void }) {
   const { form: words, add } = clients;
   const cluster = useCluster();
   const existing = useClusterState((state) => state.frame.clients);
+  const nodeIds = useClusterState((state) => state.frame.nodes.map(({ id }) => id), 'shallow');
   const manual = useClusterState((state) => state.frame.network.mode === 'manual');
   const [edits, setEdits] = useState<Partial<ClientFormValues>>({});
   // The default name follows the run, because the client that was added last may start only after this dialog has opened.
   const form = { ...defaultClientForm({ clients: existing }), ...edits };
-  const checked = validateClientForm(form, { clients: existing }, { forms, clients });
+  const checked = validateClientForm(form, { clients: existing, nodeIds }, { forms, clients });
   const change = (is: Partial<ClientFormValues>) => setEdits((before) => ({ ...before, ...is }));
   const parts = { form, checked, change };
   const start = (event: FormEvent) => {

@@ -15,7 +15,7 @@ const client = (id: string, phase: AutoClientState['phase'] = 'thinks'): AutoCli
 });
 const { forms } = englishWords;
 const words = englishWords.clients.form;
-const none = { clients: [] };
+const none = { clients: [], nodeIds: ['S1'] };
 const form = defaultClientForm(none);
 
 describe('the form of a client', () => {
@@ -37,6 +37,7 @@ describe('the form of a client', () => {
 
   it.each([
     [{ name: ' ' }, words.length(words.name.label, 32, 0)],
+    [{ name: 'S1' }, words.nodeName('S1')],
     [{ key: '' }, words.length(words.key.label, 256, 0)],
     [{ loss: '101' }, forms.number({ where: words.loss.label, low: 0, high: 100, whole: false, unit: ' %', found: '101' })],
     [{ timeout: '0' }, forms.number({ where: words.timeout.label, low: 1, high: 60_000, whole: false, unit: ' ms', found: '0' })],
@@ -50,9 +51,9 @@ describe('the form of a client', () => {
 
   it('warns of a timeout that is too short and of a name already in use', () => {
     expect(validateClientForm({ ...form, timeout: '20' }, none, englishWords).warnings).toMatchObject([{ field: 'timeout' }]);
-    expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1')] }, englishWords).warnings).toMatchObject([
+    expect(validateClientForm({ ...form, name: 'c1' }, { ...none, clients: [client('c1')] }, englishWords).warnings).toMatchObject([
       { field: 'name' },
     ]);
-    expect(validateClientForm({ ...form, name: 'c1' }, { clients: [client('c1', 'stopped')] }, englishWords).warnings).toEqual([]);
+    expect(validateClientForm({ ...form, name: 'c1' }, { ...none, clients: [client('c1', 'stopped')] }, englishWords).warnings).toEqual([]);
   });
 });

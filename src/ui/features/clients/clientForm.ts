@@ -67,7 +67,7 @@ export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
 /** Validates every field and, if there are no errors, returns the client's settings. */
 export function validateClientForm(
   form: ClientFormValues,
-  { clients }: Pick<Frame, 'clients'>,
+  { clients, nodeIds }: Pick<Frame, 'clients'> & { readonly nodeIds: readonly string[] },
   { forms, clients: { form: words } }: Pick<CoreUiWords, 'forms'> & Pick<LazyDialogWords, 'clients'>,
 ): ClientFormValidation {
   const remarks = new FormValidator<ClientFormFieldName>(forms);
@@ -76,6 +76,7 @@ export function validateClientForm(
   const key = form.key.trim();
   if (name.length < 1 || name.length > NODE_ID_MAX)
     remarks.errors.push({ field: 'name', text: words.length(words.name.label, NODE_ID_MAX, name.length) });
+  if (nodeIds.includes(name)) remarks.errors.push({ field: 'name', text: words.nodeName(name) });
   if (key.length < 1 || key.length > MAX_KEY_LENGTH)
     remarks.errors.push({ field: 'key', text: words.length(words.key.label, MAX_KEY_LENGTH, key.length) });
   const thinkMs = remarks.range('think', words.think.label, form.think, MS_BOUNDS);
