@@ -1,5 +1,7 @@
 // Defines the messages about invalid fields of forms.
 
+import { rangeWords } from './rangeWords.ts';
+
 /** Describes an invalid number field of a form: the allowed range and what the user typed. `where` is the field's label. */
 export interface NumberFieldError {
   readonly where: string;
@@ -14,6 +16,7 @@ export interface NumberFieldError {
 }
 
 export const formValidationWords = {
+  ...rangeWords,
   number: ({ where, low, high, whole, unit, found }: NumberFieldError) => {
     const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;
     return `${where}: expected ${whole ? 'a whole number' : 'a number'} ${upTo}${unit}, found ${found === null ? 'nothing' : `“${found}”`}.`;
@@ -22,8 +25,4 @@ export const formValidationWords = {
   lowAboveHigh: (where: string, low: number, high: number) =>
     `${where}: the lowest (${low} ms) is above the highest (${high} ms). Swap them, or raise the highest.`,
   orNothing: (meaning: string) => ` (or nothing for ${meaning})`,
-  /** Labels of a range's two fields or slider handles. `to` is shown between the fields. */
-  lowest: (where: string) => `${where}, lowest`,
-  highest: (where: string) => `${where}, highest`,
-  to: 'to',
 };

@@ -11,7 +11,7 @@ import { describeEventBriefly, describeEvent } from './events/describeEvent.ts';
 import { stageMenuWords } from './stageMenuWords.ts';
 import { timelineWords } from './timelineWords.ts';
 import { explainViolationInRun } from './violations.ts';
-import { formValidationWords } from './formWords.ts';
+import { rangeWords } from './rangeWords.ts';
 import { timelineLegendWords } from './timelineLegendWords.ts';
 import { membershipActionWords } from './membershipActionWords.ts';
 
@@ -29,7 +29,7 @@ export const afterFirstRenderWords = {
   stageMenus: stageMenuWords,
   timeline: timelineWords,
   timelineLegend: timelineLegendWords,
-  forms: formValidationWords,
+  ranges: rangeWords,
   frame: frameWords,
   breach: explainViolationInRun,
   client: clientRequestFormWords,

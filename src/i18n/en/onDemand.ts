@@ -10,6 +10,7 @@ import { nodeConsoleWords, eventListWords } from './consoleWords.ts';
 import { exploreWords } from './exploreWords.ts';
 import { glossaryWords } from './glossary.ts';
 import { figure2Words } from './figure2Words.ts';
+import { formValidationWords } from './formWords.ts';
 import { commandPaletteWords, helpWords } from './helpWords.ts';
 import { partitionDialogWords } from './partitionDialogWords.ts';
 import { membershipEditorWords, raftOptionWords, newRunWords } from './runWords.ts';
@@ -26,6 +27,7 @@ export const lazyDialogWords = {
   feed: eventListWords,
   figure2: figure2Words,
   find: commandPaletteWords,
+  forms: formValidationWords,
   glossary: glossaryWords,
   help: helpWords,
   members: membershipEditorWords,

@@ -153,7 +153,7 @@ export function RangeField({
   value: NumberRangeDraft;
   onChange: (value: NumberRangeDraft) => void;
 }) {
-  const words = useAllWords().forms;
+  const words = useAllWords().ranges;
   const id = useId();
   const shared = { remarks: frame.remarks, remarksId: `${id}-remarks` };
   return (

@@ -20,7 +20,7 @@ export interface SliderProps {
 }
 
 export function SliderTrack({ label, format, ...slider }: SliderProps) {
-  const words = useAllWords().forms;
+  const words = useAllWords().ranges;
   const names = slider.value.length === 1 ? [label] : [words.lowest(label), words.highest(label)];
   // A press moves the handle at once. If the finger then scrolls, the browser cancels the press, and the handle goes back.
   const beforePress = useRef(slider.value);

@@ -4,7 +4,7 @@
 import { escapeAndTruncate } from '../../base/escapeText.ts';
 import type { RaftOptions } from '../../raft/types.ts';
 import { clusterOptionDescriptors, type ClusterOptionDescriptor } from '../../session/facts/optionTable.ts';
-import type { LazyDialogWords, CoreUiWords } from '../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../i18n/catalogue.ts';
 import { normalizeTypedNumbers } from '../../base/typedNumbers.ts';
 
 /** The two ends of a numeric range, as the user typed them. */
@@ -45,9 +45,9 @@ const MAX_LIMIT = 10_000;
 /** Parses a form's numeric fields and collects their errors. */
 export class FormValidator<F extends string> {
   readonly errors: FormFieldError<F>[] = [];
-  readonly #words: CoreUiWords['forms'];
+  readonly #words: LazyDialogWords['forms'];
 
-  constructor(words: CoreUiWords['forms']) {
+  constructor(words: LazyDialogWords['forms']) {
     this.#words = words;
   }
 

@@ -9,7 +9,7 @@ import { SegmentedControl } from '../../components/Controls.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { InputField, RangeField, Switch, ChoiceField } from '../../components/Field.tsx';
 import { PaperSectionTag } from '../../components/InlineMarks.tsx';
-import { translateToPageLanguage, useLazyDialogWords, useAllWords } from '../../state/language.tsx';
+import { translateToPageLanguage, useLazyDialogWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { showPanelBesideStage } from '../../state/uiStore.ts';
 import styles from './AddClientDialog.module.css';
@@ -27,8 +27,7 @@ interface ClientFormPartProps {
 
 /** Lets the user configure an automatic client (its workload and its timing) and start it. */
 export function AddClientDialog({ onClose }: { onClose: () => void }) {
-  const { forms } = useAllWords();
-  const { clients } = useLazyDialogWords();
+  const { clients, forms } = useLazyDialogWords();
   const { form: words, add } = clients;
   const cluster = useCluster();
   const existing = useClusterState((state) => state.frame.clients);

@@ -4,7 +4,7 @@ import type { Frame } from '../../../session/contract/frame.ts';
 import { hasNonzeroClientDelay } from '../../../simulation/clients.ts';
 import { type AutoClientSettings, defaultAutoClientSettings } from '../../../trace/client.ts';
 import { NODE_ID_MAX } from '../../../trace/inputLimits.ts';
-import type { LazyDialogWords, CoreUiWords } from '../../../i18n/catalogue.ts';
+import type { LazyDialogWords } from '../../../i18n/catalogue.ts';
 import {
   type FormFieldError,
   FormValidator,
@@ -68,7 +68,7 @@ export function nextClientName({ clients }: Pick<Frame, 'clients'>): string {
 export function validateClientForm(
   form: ClientFormValues,
   { clients, nodeIds }: Pick<Frame, 'clients'> & { readonly nodeIds: readonly string[] },
-  { forms, clients: { form: words } }: Pick<CoreUiWords, 'forms'> & Pick<LazyDialogWords, 'clients'>,
+  { forms, clients: { form: words } }: Pick<LazyDialogWords, 'forms' | 'clients'>,
 ): ClientFormValidation {
   const remarks = new FormValidator<ClientFormFieldName>(forms);
   const name = form.name.trim();

@@ -45,8 +45,7 @@ function BuiltInComparisons({ onChosen }: { onChosen: () => void }) {
 /** Lets the user choose the options and known Raft bugs in which the second cluster of a side-by-side comparison differs from the first. */
 export function CompareDialog({ onClose }: { onClose: () => void }) {
   const page = usePage();
-  const { compare, options: optionWords, run } = useLazyDialogWords();
-  const { forms } = useAllWords();
+  const { compare, forms, options: optionWords, run } = useLazyDialogWords();
   const words = compare.dialog;
   const { setup } = page.first.store.getState();
   const derived = page.store.getState().second?.store.getState().derived;

@@ -16,7 +16,7 @@ import {
   raftOptionsToDraft,
   toNumberRangeDraft,
 } from '../../state/formDrafts.ts';
-import { useLazyDialogWords, useAllWords } from '../../state/language.tsx';
+import { useLazyDialogWords } from '../../state/language.tsx';
 import { useCluster, useClusterState } from '../../state/PageProvider.tsx';
 import { BugsPart } from './BugsPart.tsx';
 import styles from './NewRunDialog.module.css';
@@ -46,7 +46,7 @@ function NodeSettingsForm({ node, onClose }: { node: NodeFrame; onClose: () => v
     bugs,
   });
   const change = (part: Partial<typeof form>) => setForm((before) => ({ ...before, ...part }));
-  const validator = new FormValidator<EditableRaftOptionKey | 'election' | 'heartbeat'>(useAllWords().forms);
+  const validator = new FormValidator<EditableRaftOptionKey | 'election' | 'heartbeat'>(useLazyDialogWords().forms);
   const wanted: RaftOptions = {
     electionTimeoutMs: validator.range('election', fields.election.label, form.election, msFrom(1)),
     heartbeatMs: validator.number('heartbeat', fields.heartbeat.label, form.heartbeat, msFrom(1)),
