@@ -110,3 +110,12 @@ test('a narrow form has room for a reply', { tag: '@full' }, async ({ page }) =>
     expect((await playground.newestRequest.boundingBox())?.width, `at ${width} px`).toBeGreaterThan(160);
   }
 });
+
+test('a lesson’s buttons for a node send the read to that node', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=reads&at=3');
+  const { x, y } = await playground.positionOf('S1');
+  await page.mouse.click(x, y);
+  await page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('menuitem', { name: /^Write or read/ }).click();
+  await expect(page.getByRole('combobox', { name: 'Target node' }).locator('option:checked')).toContainText('S1');
+});

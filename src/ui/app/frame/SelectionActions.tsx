@@ -32,7 +32,6 @@ export function SelectionActions() {
   );
   const tools: NodeMenuContext = {
     words,
-    sendTo: () => page.setTool('client'),
     openNext: (label, entries) => setNext({ at: row.current?.getBoundingClientRect() ?? { x: 0, y: 0 }, label, entries }),
   };
   const entries = (): MenuEntry[] =>

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
 import { makeEntries, makeFrame, makeNodeFrame } from '../../../session/facts/frame.testkit.ts';
@@ -8,6 +8,8 @@ import { appendEntries, testEnvelope } from '../../../trace/event.testkit.ts';
 import { englishWords } from '../../../i18n/en/en.ts';
 import type { MenuEntry } from '../../components/menuEntry.ts';
 import { buildLinkMenu, buildMessageMenu, buildNodeMenu, uiLocationsByCommand } from './menus.ts';
+
+vi.mock('../../../session/page/animationFrameLoop.ts', () => ({ runAfterNextPaint: () => undefined }));
 
 const log = { entries: makeEntries([1, 1]), commitIndex: 2, leaderId: 'S1' };
 const nodes = [
@@ -25,11 +27,15 @@ function clickAll(entries: readonly MenuEntry[]): void {
 const menus = {
   nodeMenu: (cluster: ClusterHandle) =>
     nodes.flatMap((node) =>
-      buildNodeMenu({ first: cluster, store: { getState: () => ({ second: null }) } } as PageController, cluster, node, {
-        words: englishWords,
-        sendTo: () => undefined,
-        openNext: (_, entries) => clickAll(entries()),
-      }),
+      buildNodeMenu(
+        { first: cluster, setTool: () => undefined, store: { getState: () => ({ second: null }) } } as unknown as PageController,
+        cluster,
+        node,
+        {
+          words: englishWords,
+          openNext: (_, entries) => clickAll(entries()),
+        },
+      ),
     ),
   linkMenu: (cluster: ClusterHandle) => buildLinkMenu(cluster, englishWords.stageMenus, { a: 'S1', b: 'S2' }),
   messageMenu: (cluster: ClusterHandle) => buildMessageMenu(cluster, englishWords.stageMenus, testEnvelope(appendEntries())),

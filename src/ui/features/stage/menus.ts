@@ -6,6 +6,7 @@ import type { PageController } from '../../../session/contract/page.ts';
 import { findNode } from '../../../session/facts/clusterFacts.ts';
 import { memberActionsOf, leaderTransferTargets } from '../../../session/facts/members/memberFacts.ts';
 import { timeoutCommand } from '../../../session/facts/members/timeoutCommand.ts';
+import { runAfterNextPaint } from '../../../session/page/animationFrameLoop.ts';
 import type { CoreUiWords } from '../../../i18n/catalogue.ts';
 import type { CommandType, LinkEnd, RunCommand, NodeSlownessSettings } from '../../../trace/command.ts';
 import type { Envelope } from '../../../trace/event.ts';
@@ -73,13 +74,9 @@ export const uiLocationsByCommand: Readonly<Record<CommandType, 'nodeMenu' | 'li
 const CLOCK_RATES: readonly number[] = [0.5, 1, 2];
 const DELAY_MS = 50;
 
-/**
- * The texts and callbacks that a node's context menu needs. `sendTo` opens the form for sending a client request to a node, and
- * `openNext` replaces the menu with a second one.
- */
+/** The texts that a node's context menu needs, and `openNext`, which replaces the menu with a second one. */
 export interface NodeMenuContext {
   readonly words: Pick<CoreUiWords, 'stageMenus' | 'memberActions'>;
-  sendTo(node: NodeId): void;
   openNext(label: string, entries: StageMenu['entries']): void;
 }
 
@@ -130,7 +127,7 @@ export function buildNodeMenu(page: PageController, cluster: ClusterHandle, node
       run: () => tools.openNext(menu.linksOf(id), () => linkEntries(cluster, id, tools)),
       disabledReason: links.length === 0 ? reasons.alone : null,
     },
-    { label: menu.send, gives: 'propose', run: () => tools.sendTo(id), shortcut: 'S' },
+    { label: menu.send, gives: 'propose', run: () => sendTo(page, cluster, id), shortcut: 'S' },
     'separator',
     ...memberEntries(page, cluster, node, tools),
     'separator',
@@ -176,6 +173,16 @@ function linkEntries(cluster: ClusterHandle, id: NodeId, tools: NodeMenuContext)
 function cutDirectionOf(cluster: ClusterHandle, { a, b }: Pick<LinkedNodePair, 'a' | 'b'>): LinkCutDirection | null {
   const key = linkKey(a, b);
   return cutDirectionsByLink([{ key, a, b }], cluster.store.getState().frame.cuts).get(key) ?? null;
+}
+
+/**
+ * Opens the client bar with this node as the recipient. The bar adopts a node that becomes selected while the client tool is
+ * active, so the selection is cleared first.
+ */
+function sendTo(page: PageController, cluster: ClusterHandle, node: NodeId): void {
+  cluster.select(null);
+  page.setTool('client');
+  runAfterNextPaint(() => cluster.select({ kind: 'node', node }));
 }
 
 function openNodeSettings(page: PageController, node: NodeId): void {

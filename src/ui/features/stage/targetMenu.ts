@@ -2,10 +2,9 @@
  * Opens the context menu for an element of the cluster diagram. The page's first render doesn't need this file, so it is loaded
  * later, together with the panels.
  */
-import type { NodeId } from '../../../raft/types.ts';
 import type { ClusterHandle } from '../../../session/contract/cluster.ts';
 import type { PageController } from '../../../session/contract/page.ts';
-import { runAfterNextPaint, animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
+import { animationFrameLoop } from '../../../session/page/animationFrameLoop.ts';
 import { showClientHistory } from '../../state/clusterActions.ts';
 import { bothLinkDirections } from '../../viz/cutLines.ts';
 import type { Point } from '../../viz/geometry.ts';
@@ -33,7 +32,7 @@ export function openStageContextMenu({ page, cluster, words, scene }: MenuContex
   // Open a follow-up menu one frame later, after the first has closed and restored the focus.
   const openNext: NodeMenuContext['openNext'] = (label, entries) =>
     animationFrameLoop.onFrame('dom', () => scene.openMenu({ at, label, entries }));
-  const menu = menuFor(page, cluster, target, scene, { words, openNext, sendTo: (node) => sendTo(page, cluster, node) });
+  const menu = menuFor(page, cluster, target, scene, { words, openNext });
   if (menu !== null) scene.openMenu({ at, ...menu });
 }
 
@@ -103,14 +102,4 @@ function menuFor(
     case 'empty':
       return null;
   }
-}
-
-/**
- * Opens the client bar with this node as the recipient. The bar adopts a node that becomes selected while the client tool is
- * active, so the selection is cleared first.
- */
-function sendTo(page: PageController, cluster: ClusterHandle, node: NodeId): void {
-  cluster.select(null);
-  page.setTool('client');
-  runAfterNextPaint(() => cluster.select({ kind: 'node', node }));
 }
