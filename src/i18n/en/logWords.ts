@@ -73,7 +73,7 @@ function shortKey(key: string): string {
 const statusWords: Record<LogCellStatus, string> = {
   committed: 'committed',
   committedHere: 'committed, though not yet on this node’s disk',
-  believed: 'believed committed: with a bug, custom code or a changed disk, nothing is promised',
+  believed: 'believed committed: with a bug, custom code, a changed disk or a violation, nothing is promised',
   durable: 'on disk, not committed',
   memory: 'not yet on disk, not committed',
   doomed: 'not committed, will be overwritten',
