@@ -126,6 +126,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
       () => column(page).getByRole('button', { name: 'The same run without the bug' }).click(),
     );
     await expect(column(page)).toContainText(storyWords.changed.title);
+    await expect(column(page)).toContainText(storyWords.changed.notViolated('Commit Rule'));
     await foot(page, 'Open the story again').click();
     await playground.idle();
     await expect(column(page)).toContainText(storyWords.asks);

@@ -37,6 +37,7 @@ export const storyWords = {
   changed: {
     title: 'This run was changed',
     text: 'The same actions now lead to different events, so the chapters no longer fit.',
+    notViolated: (property: string) => `The story violates ${property}. So far, this run doesn’t.`,
     back: 'Open the story again',
   },
   notFound: (name: string) => `This version of the page has no run named ${name}.`,

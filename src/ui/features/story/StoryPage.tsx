@@ -33,9 +33,10 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
   const isManual = !useIsTimed();
   const isAhead = useClusterState(({ frame }) => chapterProgress(story, frame) !== null);
   const playing = usePageState((state) => state.playing);
+  const isReplaying = useClusterState(({ frame }) => playing && frame.eventCount < frame.endEvents);
   const words = useAllWords().story;
   // Below a story's closing text, the hint would be out of view.
-  const hint = view.isUnscripted && isManual && <p>{words.manualRun}</p>;
+  const hint = view.isUnscripted && isManual && !isReplaying && <p>{words.manualRun}</p>;
   const onPointerUp = ({ clientX, pointerType, isPrimary }: PointerEvent): void => {
     if (pointerType !== 'touch' || !isPrimary || pressed.current === null) return;
     if (clientX < pressed.current - MIN_SWIPE_PX) goToNextChapter(page);
@@ -67,11 +68,16 @@ export function StoryPage({ view, clusterName, playButton, children }: StoryPage
 function PageText({ view }: { view: OpenStoryState }) {
   const words = useAllWords().story;
   const { story, place, open, ended } = view;
+  const storyViolation = story.violations[0]?.property;
+  const holdsHere = useClusterState(({ frame }) =>
+    frame.invariants.some(({ property, violation, undecided }) => property === storyViolation && violation === null && !undecided),
+  );
   if (place.is === 'off' || place.is === 'changed')
     return (
       <>
         <h2 className={styles.title}>{words[place.is].title}</h2>
         <p>{words[place.is].text}</p>
+        {place.is === 'changed' && storyViolation && holdsHere && <p>{words.changed.notViolated(storyViolation)}</p>}
       </>
     );
   if (ended && story.ending !== null) return <StoryEnding ending={story.ending} />;
