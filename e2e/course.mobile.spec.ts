@@ -56,3 +56,11 @@ test('the lesson on Figure 7 shows the logs that its text describes', { tag: '@f
   await page.goto('./#lesson=figure-7');
   await expect(page.getByRole('tabpanel', { name: 'Logs' })).toBeVisible();
 });
+
+test('Why? in a task brings the answer into view', { tag: '@full' }, async ({ page }) => {
+  const playground = await Playground.openDefault(page, './#lesson=reads&at=3');
+  const { x, y } = await playground.positionOf('S1');
+  await page.touchscreen.tap(x, y);
+  await page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: 'Why?' }).tap();
+  await expect(page.locator('aside header:has(button) + *')).toBeInViewport({ ratio: 0.9 });
+});

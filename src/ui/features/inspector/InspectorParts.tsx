@@ -1,7 +1,7 @@
 // The building blocks shared by all views of the inspector (the panel with details of the selected item): the header, the
 // explanation, tables of fields, and lists of messages.
 
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import type { Term } from '../../../raft/types.ts';
 import type { CauseChainStep, Explanation } from '../../../session/facts/why/whyQuestions.ts';
 import type { Envelope } from '../../../trace/event.ts';
@@ -12,12 +12,13 @@ import { PaperSectionTag } from '../../components/InlineMarks.tsx';
 import { RichTextView } from '../../components/RichTextView.tsx';
 import { termColorVars } from '../../components/termColors.ts';
 import { useInspectionWords } from '../../state/language.tsx';
+import { layoutStore } from '../../state/layoutStore.ts';
 import { COUNTER_ANIMATION_PACE, useClockAnimation } from '../../state/motion.ts';
 import { useCluster, usePage } from '../../state/PageProvider.tsx';
 import { useIsTimed } from '../../state/useIsTimed.ts';
 import type { NodeStateTopic } from '../../state/pointedNodeState.ts';
 import { showPanel, uiStore, useUiState } from '../../state/uiStore.ts';
-import { WhyAnnouncement } from './WhyAnnouncement.tsx';
+import { useWhyRequest, WhyAnnouncement } from './WhyAnnouncement.tsx';
 import inspectorStyles from './Inspector.module.css';
 import factTableStyles from './FactTable.module.css';
 import clausesStyles from './Clauses.module.css';
@@ -40,10 +41,16 @@ export function InspectorHeader({
   actions?: ReactNode;
   why: Explanation | string;
 }) {
+  const header = useRef<HTMLElement>(null);
+  const request = useWhyRequest();
+  // On a phone, the header's buttons fill the panel, and the answer comes after them.
+  useEffect(() => {
+    if (request !== null && layoutStore.getState().phone) header.current?.nextElementSibling?.scrollIntoView({ block: 'nearest' });
+  }, [request]);
   return (
     <>
       <WhyAnnouncement why={why} />
-      <header className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
+      <header ref={header} className={`${inspectorStyles.block} ${inspectorStyles.head}`}>
         <div className={inspectorStyles.kicker}>{kicker}</div>
         <h2 className={inspectorStyles.title}>{title}</h2>
         {meta !== undefined && <div className={inspectorStyles.meta}>{meta}</div>}

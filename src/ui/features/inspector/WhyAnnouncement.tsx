@@ -13,10 +13,15 @@ interface WhyAnnouncementProps {
   readonly why: Explanation | string;
 }
 
+/** Returns a number that changes each time that the user asks about the selection, or null if they have only selected it. */
+export function useWhyRequest(): number | null {
+  const selection = useClusterState((state) => state.selection);
+  return useUiState(({ whyRequest }) => (whyRequest.about === selection ? whyRequest.count : null));
+}
+
 /** Announces the answer each time that the user asks about the selection. Selecting alone announces nothing. */
 export function WhyAnnouncement({ why }: WhyAnnouncementProps) {
-  const selection = useClusterState((state) => state.selection);
-  const request = useUiState(({ whyRequest }) => (whyRequest.about === selection ? whyRequest.count : null));
+  const request = useWhyRequest();
   return request !== null && <AnswerAnnouncement key={request} why={why} />;
 }
 
