@@ -16,7 +16,7 @@ import {
   submissionOutcome,
 } from '../../session/homework/duplicates.ts';
 import type { StudentActionKind, TaskGoal } from '../../session/homework/task.ts';
-import type { GoalProgress, TaskProgress, TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
+import type { TaskVerdict } from '../../session/homework/gradeRunAnswer.ts';
 import { plainText, say, type SentenceBuildersByKind, type RichText, buildSentenceForKind } from '../text.ts';
 import { countWithNoun, entry, spellNumber, node, term, capitalize } from './nouns.ts';
 import { describeShareLinkError } from './shareWords.ts';

@@ -39,6 +39,12 @@ function describeRaftLineMistake(kind: 'misnamedField' | 'timeNotNumber' | 'time
   return `${quoteForMessage(field)} isn’t a field of @raft lines, so it wasn’t read${more}. Call it "${FIELDS_BY_PAPER_NAME.get(field)}".`;
 }
 
+function describeHistoryWarning(kind: 'mixedTypes' | 'indexSkips', more: string): string {
+  return kind === 'mixedTypes'
+    ? ` has a key or value that differs from another only in its type, as 1 does from "1"${more}. They count as equal here.`
+    : `: :index skips numbers${more}. That is normal for a single key’s history. If operations on this register are missing, the verdict may be wrong.`;
+}
+
 function describeInferredWriter(isRange: boolean): string {
   const remedy = isRange ? 'Start the range before that node’s start' : 'Include the lines of its start';
   return `no line${isRange ? ' in the range' : ''} names the node that wrote this log, so it was inferred from the other logs. ${remedy}, or name the file after its host.`;
@@ -70,15 +76,14 @@ export function describeWarning(trace: Files, { kind, count, format, ms, archive
     case 'noBeginning':
       return `${file}: the beginning of this history is missing, so the first value is unknown.`;
     case 'mixedTypes':
-      return `${where} has a key or value that differs from another only in its type, as 1 does from "1"${more}. They count as equal here.`;
+    case 'indexSkips':
+      return `${where}${describeHistoryWarning(kind, more)}`;
     case 'empty':
       return `${where}: the file is empty.`;
     case 'outside':
       return `${file}: nothing of this file is in the range that was chosen.`;
     case 'nothingTold':
       return `${where}: no line of this file tells anything of a cluster or its clients.`;
-    case 'indexSkips':
-      return `${where}: :index skips numbers${more}. That is normal for a single key’s history. If operations on this register are missing, the verdict may be wrong.`;
     case 'halfLine':
       return `${where} breaks off, or isn’t what its format has there${more}.`;
     case 'badField':
