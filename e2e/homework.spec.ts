@@ -243,13 +243,17 @@ test.describe('a student', () => {
   test('on a phone sees that the task is passed, and gets the link back by undoing a restart', { tag: '@full' }, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const playground = new Playground(page);
-    const { sheet } = await begin(playground, { allowed: ['timeout'], text: 'Elect\nanother\nleader\nby\nhand.' });
+    const { sheet } = await begin(playground, { allowed: ['timeout'], text: 'A long task.\n'.repeat(12) });
     await page.getByRole('button', { name: 'Trigger timeout' }).click();
     await expect(sheet).toContainText('your actions 1');
     await playground.cluster.run(100);
-    await expect(sheet.getByText(homeworkWords.task.done).and(page.locator('p:not([aria-live] *, [aria-live])'))).toBeInViewport({
-      ratio: 1,
+    const done = sheet.getByText(homeworkWords.task.done).and(page.locator('p:not([aria-live] *, [aria-live])'));
+    // `toBeInViewport` would also pass while the footer covers the message.
+    const isOnTop = await done.evaluate((message) => {
+      const { x, y, height } = message.getBoundingClientRect();
+      return document.elementFromPoint(x + 1, y + height - 1) === message;
     });
+    expect(isOnTop).toBe(true);
 
     await sheet.getByRole('button', { name: 'Hand in' }).click();
     const link = sheet.getByRole('textbox', { name: 'Link' });
