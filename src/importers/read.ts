@@ -49,14 +49,16 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   const logs = withFormatsOfRotatedFiles(sources, decode).map((source, file) => {
     // Files with the same name come from different folders, so they get distinct paths.
     const sameNameCount = sources.slice(0, file).filter(({ name }) => name === source.name).length;
-    const path = parseRotatedName(source.name).path + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
-    return new LogFileReader(source, new ParsedEventCollector(file, source.name, path, shared, warnings), warnings, decode);
+    const { path: plainPath, age } = parseRotatedName(source.name);
+    const path = plainPath + (sameNameCount > 0 ? ` (${sameNameCount + 1})` : '');
+    return new LogFileReader(source, new ParsedEventCollector(file, source.name, { path, age }, shared, warnings), warnings, decode);
   });
   const clocks = logs.flatMap(({ timeZoneInfo }) => timeZoneInfo ?? []);
   inferMissingTimeZones(clocks);
   inferNewYear(clocks, sources[0]?.reportPeriod?.from);
   let events = 0;
-  for (const [file, log] of logs.entries()) {
+  for (const log of inReadingOrder(logs)) {
+    const { file } = log.record;
     const count = (): number => events + log.record.countEvents(log.format?.isServerLog === true);
     for (const bytes of log.read())
       yield { file, bytes, of: sources[file]?.bytes.length ?? 0, line: log.record.line, lines: log.linesRead, events: count() };
@@ -104,6 +106,12 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
     if (next.done === true) return { ...trace, why: next.value };
     yield done;
   }
+}
+
+/** Puts rotated files of `@raft` lines first, from oldest to newest, because a test can continue in the next file. */
+function inReadingOrder(logs: readonly LogFileReader[]): LogFileReader[] {
+  const ageOf = ({ format, record }: LogFileReader): number => (format?.id === 'raftLine' ? record.age : 0);
+  return logs.toSorted((a, b) => ageOf(b) - ageOf(a));
 }
 
 /** Returns the line after a node's last event at which a server starts in the same file, with the same name but a new id. */

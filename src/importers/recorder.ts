@@ -137,6 +137,8 @@ export class ParsedEventCollector {
   readonly name: string;
   /** The file's path without its extension and its rotation number. */
   readonly path: string;
+  /** The file's rotation number. Higher is older. */
+  readonly age: number;
   /** The lanes that have events under each `writer`. */
   readonly lanesByWriter = new Map<string, Set<number>>();
   /** Collects evidence about lost leaders. It receives every line of a server log, including those that aren't about Raft. */
@@ -162,10 +164,17 @@ export class ParsedEventCollector {
   #raftLines = 0;
   readonly #clocks = new Map<string, LogTimeMs>();
 
-  constructor(file: number, name: string, path: string, shared: CrossFileImportState, warnings: WarningCollector) {
+  constructor(
+    file: number,
+    name: string,
+    { path, age }: Pick<ParsedEventCollector, 'path' | 'age'>,
+    shared: CrossFileImportState,
+    warnings: WarningCollector,
+  ) {
     this.file = file;
     this.name = name;
     this.path = path;
+    this.age = age;
     this.collector = new EvidenceCollector(file, (name) => shared.intern(name));
     this.shared = shared;
     this.#warnings = warnings;

@@ -84,9 +84,21 @@ export function violationDoubtDetector(trace: ImportedTrace): (violation: EventV
     if (restores.maySeparateEvents(events)) return 'maySpanRestore';
     if (mayBeMisplaced(violation)) return 'linesOutOfOrder';
     if (kind === 'commitFell' && trace.lanes[violation.lane]?.hidesStarts === true) return 'mayHaveRestarted';
+    if (kind === 'commitFell' && mayEncloseUnreadLine(trace, events)) return 'inputUnread';
     if ((kind === 'twoLeaders' || kind === 'twoVotes') && events.some((event) => isTermAssumed(trace, event))) return 'termAssumed';
     return null;
   };
+}
+
+/** Returns whether a malformed line, which may have announced a restart, can lie between the first and the last of these events. */
+function mayEncloseUnreadLine({ events, warnings }: ImportedTrace, between: readonly number[]): boolean {
+  const [first, last] = [events.get(Math.min(...between)), events.get(Math.max(...between))];
+  if (first === undefined || last === undefined) return false;
+  return warnings.some(({ kind, file, line, count }) => {
+    if (kind !== 'halfLine' || (file !== first.file && file !== last.file)) return false;
+    // A warning has only the first of its lines.
+    return (file !== first.file || line > first.line || count > 1) && (file !== last.file || line < last.line);
+  });
 }
 
 /** Unlike `@raft` lines, the lines that a user's expression matches needn't show every change of term. */

@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { checkResults, importTexts, leadersAndViolations, nodeStatesAfter } from '../read.testkit.ts';
+import {
+  checkResults,
+  importNamedTexts,
+  importTexts,
+  leadersAndViolations,
+  type NamedText,
+  nodeStatesAfter,
+  verdictOf,
+} from '../read.testkit.ts';
 
-const read = (...lines: readonly object[]) => importTexts(lines.map((line) => `@raft ${JSON.stringify(line)}\n`).join(''));
+const textOf = (...lines: readonly object[]): string => lines.map((line) => `@raft ${JSON.stringify(line)}\n`).join('');
+const read = (...lines: readonly object[]) => importTexts(textOf(...lines));
 
 describe('logFrom', () => {
   const logAfter = (...lines: readonly object[]) => {
@@ -99,4 +108,34 @@ describe('a logger', () => {
       expect(importTexts(`${line}\n${message}\n`).warnings).toMatchObject([{ kind: 'halfLine', line: 1 }]);
     },
   );
+});
+
+describe('a test that continues in the next rotated file', () => {
+  const leads = (n: string, t: number) => ({ t, n, role: 'leader', term: 1 });
+  /** Returns the results of Election Safety with the files, which are given from oldest to newest, in both orders. */
+  const results = (...texts: readonly string[]) => {
+    const files = texts.map((text, i): NamedText => [i === texts.length - 1 ? 'a.log' : `a.log.${texts.length - 1 - i}`, text]);
+    return [files, files.toReversed()].map((each) => verdictOf(importNamedTexts(each), 'electionSafety')?.result);
+  };
+
+  it('is violated by two leaders in different files', () => {
+    const between = textOf({ t: 2, n: 'C', term: 1 });
+    expect(results(textOf({ test: 'T' }, leads('A', 1)), between, textOf(leads('B', 3)))).toEqual(['violated', 'violated']);
+  });
+
+  it('isn’t compared with the lines before it, nor with its own repetition', () => {
+    const older = textOf(leads('A', 1), { test: 'T' }, { t: 2, n: 'A', term: 0 });
+    expect(results(older, textOf(leads('B', 3), { test: 'T' }, leads('C', 4)))).toEqual(['unasked', 'unasked']);
+  });
+});
+
+it('doesn’t call a falling commit index a violation if an unreadable line between may be a restart', () => {
+  const [before, after] = [textOf({ n: 'A', term: 1, commit: 3 }), textOf({ n: 'A', term: 1, commit: 0 })];
+  const broken = `@raft {"n":"A","ro${textOf({ n: 'A', start: true })}`;
+  const result = (text: string) => verdictOf(importTexts(text), 'monotoneCommit')?.result;
+  expect([before + broken + after, broken + before + after, before + after + broken].map(result)).toEqual([
+    'undecided',
+    'violated',
+    'violated',
+  ]);
 });

@@ -73,11 +73,21 @@ function parseLeadingObject(text: string): UnvalidatedJsonObject | null {
   return null;
 }
 
+/** The test that is running at the end of a file. `starts` says how often each test has started. */
+interface OpenTest {
+  readonly title: string;
+  readonly starts: ReadonlyMap<string, number>;
+  readonly age: number;
+}
+
+/** For each import, by the path that rotated files share. */
+const openTests = new WeakMap<object, Map<string, OpenTest>>();
+
 class RaftLineReader implements LogLineParser {
   readonly #record: ParsedEventCollector;
   #logs = new RaftLogDiffer();
   /** How often each test has started. */
-  readonly #tests = new Map<string, number>();
+  #tests = new Map<string, number>();
   /** Equal lists share one array, since a program may print its voters in every line. */
   readonly #voterLists = new Map<string, readonly NodeId[]>();
   readonly #seen = new Set<NodeId>();
@@ -93,6 +103,7 @@ class RaftLineReader implements LogLineParser {
     if (line === undefined) return;
     if (line === null) return this.#record.warnMalformed();
     const node = asNonEmptyString(line['n']);
+    if (this.#record.parsedLines === 0 && (node !== undefined || isGiven(line['passed']))) this.#continueRotatedTest();
     if (node === undefined) return this.#testLine(line);
     const time = parseTime(line['t']);
     this.#warnOfMistakes(line, time);
@@ -143,9 +154,25 @@ class RaftLineReader implements LogLineParser {
     if (typeof line['passed'] === 'boolean') return this.#record.setTestResult(line['passed']);
     const count = (this.#tests.get(test) ?? 0) + 1;
     this.#tests.set(test, count);
-    this.#record.setCluster(count === 1 ? test : `${test} (${count})`);
+    this.#enterTest(count === 1 ? test : `${test} (${count})`);
     this.#record.restartClock();
     this.#logs = new RaftLogDiffer();
+  }
+
+  #enterTest(title: string): void {
+    const { shared, path, age } = this.#record;
+    this.#record.setCluster(title);
+    const byPath = openTests.get(shared) ?? new Map<string, OpenTest>();
+    openTests.set(shared, byPath.set(path, { title, starts: this.#tests, age }));
+  }
+
+  /** Continues the last test of the file from which this one was rotated, if there is one. */
+  #continueRotatedTest(): void {
+    const { shared, path, age } = this.#record;
+    const open = openTests.get(shared)?.get(path);
+    if (open === undefined || open.age <= age) return;
+    this.#tests = new Map(open.starts);
+    this.#enterTest(open.title);
   }
 
   /** Ignores anything but a list of names: programs may use this field for something else, such as a count. */
