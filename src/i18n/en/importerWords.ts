@@ -157,7 +157,7 @@ function verdict(trace: ImportedTrace, verdict: LogCheckVerdict): string {
     case 'holds':
       return `Holds${verdict.isPartial === true ? ' in the lines that were read' : ''}: ${basis(verdict)}.${verdict.excludesTermResets === true ? ' Not checked across a restore or a loss of data.' : ''}${describeAssumptions(verdict.initial)}`;
     case 'violated':
-      return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}: ${countWithNoun(verdict.asked, ...evidenceUnits[verdict.check])}.`;
+      return `Violated ${verdict.count === 1 ? 'once' : `${formatWithCommas(verdict.count)} times`}${verdict.asked === 0 ? '' : `: ${countWithNoun(verdict.asked, ...evidenceUnits[verdict.check])}`}.`;
     case 'undecided':
       return (
         undecided[verdict.why](basis(verdict)) +

@@ -145,11 +145,17 @@ export type LogCheckOutcome =
 /** Combines the verdicts of all checks on imported logs, and the warnings from parsing them, into one outcome. */
 export function overallLogOutcome(trace: ImportedTrace, verdicts: readonly LogCheckVerdict[]): LogCheckOutcome {
   if (verdicts.some(({ result }) => result === 'violated')) return 'violated';
+  const holdsAny = verdicts.some(({ result }) => result === 'holds');
+  // A run in which no operation succeeds can still be checked by its other lines. A history alone can't.
+  const hasNothingToCompare = (why: string): boolean => why === 'onlyWrites' || (why === 'noAnswers' && holdsAny);
   const isOpen = (verdict: LogCheckVerdict): boolean =>
     verdict.result === 'undecided' ||
-    (verdict.result === 'unasked' && verdict.check === 'linearizability' && verdict.why !== 'onlyWrites' && trace.operations.length > 0);
+    (verdict.result === 'unasked' &&
+      verdict.check === 'linearizability' &&
+      !hasNothingToCompare(verdict.why) &&
+      trace.operations.length > 0);
   if (verdicts.some(isOpen) || trace.warnings.some((warning) => effectOf(trace, warning) === 'gap')) return 'undecided';
-  if (!verdicts.some(({ result }) => result === 'holds')) return 'unchecked';
+  if (!holdsAny) return 'unchecked';
   const isPartial = verdicts.some((verdict) => verdict.result === 'holds' && verdict.isPartial === true);
   return isPartial || unreadInputWarnings(trace).length > 0 ? 'partial' : 'holds';
 }
