@@ -119,6 +119,11 @@ it('grades runs by the task of --task, and prints CSV with --csv', async () => {
   expect(await gradeBy({ ...task, title: 'Other', goals: [{ kind: 'leaders', count: 2 }] })).toMatchObject({ code: 1 });
 });
 
+it('says that --task isn’t a task if it is another kind of link', async () => {
+  const run = await homework([answers('stand', { Ann: WHOLE_RAFT }), '--task', '#v1.r.abc']);
+  expect(run).toEqual({ code: 2, printed: '', complaint: expect.stringContaining('isn’t a homework task') });
+});
+
 it('grades code by the task of --task', async () => {
   const task = writeCodeTaskLink({ title: 'Other', text: '', stage: 'vote' });
   const { printed } = await homework([answers('stand', { Ann: WHOLE_RAFT }), '--run-code', '--json', '--task', task], { start: dying });

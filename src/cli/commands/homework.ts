@@ -87,6 +87,9 @@ function warnOfTie({ task, tiedTask }: GradedClassSubmissions | ClassCodeAnswers
 }
 
 function parseTask<T>(hash: string, read: (hash: string) => T): T {
+  const kind = detectShareLinkKind(hash);
+  if (kind !== null && kind !== 't' && kind !== 'w')
+    throw new UsageError('--task: This link isn’t a homework task. Use the link that you gave to the students.');
   try {
     return read(hash);
   } catch (error) {

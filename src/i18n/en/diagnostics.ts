@@ -163,7 +163,7 @@ const sentences: { readonly [Kind in Diagnostic['kind']]: (slip: Diagnostic & { 
   silent: ({ input, seconds, says }) =>
     `The program didn’t answer ${input} within ${seconds} seconds. It has to write one line for each line that it reads, and flush it.${stderrSuffix(says)}`,
   garbage: ({ text }) =>
-    `The program has to answer each line with one JSON object, and wrote this: ${text}\nPrint your own notes to standard error.`,
+    `The program has to answer each line with one JSON object, and wrote this: ${text}\nIf that is a valid reply, an earlier input got two lines. Print your own notes to standard error.`,
   badReply: ({ field, value, wanted: kind }) =>
     `In the program’s reply, ${field} is ${value}. ${kind ? replyAdvice[kind] : 'docs/implement/node-interface.md says what it has to be.'}`,
   unknownReplyField: ({ field, near }) =>

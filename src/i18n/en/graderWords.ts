@@ -322,7 +322,7 @@ function findingText(verdict: TestVerdict): TestFailureText | null {
 }
 
 const severitySummaries: Readonly<Record<TestFailureSeverity, string>> = {
-  differs: 'The code differs from the paper, but none of these runs lost data or got stuck.',
+  differs: 'The code differs from the paper, but none of these runs shows a consequence.',
   noProgress: 'In at least one run the cluster makes no progress.',
   unsafe: 'A safety property breaks, which can lead to lost or wrong data.',
   losesData: 'This Raft loses data.',
