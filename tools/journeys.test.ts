@@ -23,6 +23,7 @@ const onlyFull: Record<string, readonly string[]> = {
   'the legend has its quick journey on a phone': ['legend'],
   'runInPicture.spec.ts has the quick journey that drops a file': ['dropping'],
   'the recorder has its quick journey in recorder.spec.ts': ['recorderTools', 'generatedTests'],
+  'homeworkStudent.spec.ts has the quick journey of homework': ['homework'],
   'they add the rarer controls of features that have their own spec files': [
     'controls/editor',
     'controls/errorPanel',
