@@ -115,7 +115,7 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('ArrowLeft');
     await playground.key('ArrowLeft');
     await expect(playground.node('S4')).toHaveCount(0);
-    await playground.key('h');
+    await playground.key('c');
     await workers(3);
   });
 });

@@ -6,8 +6,8 @@ import type { Point } from '../viz/geometry.ts';
 /** One selectable item of a menu. */
 export interface MenuAction {
   readonly label: string;
-  /** Identifies the item in a menu whose labels may repeat or change. */
-  readonly id?: number | string;
+  /** Identifies the item in a menu whose labels may repeat. */
+  readonly id?: number;
   readonly run: () => void;
   /** A description of the action, shown under the label. */
   readonly detail?: string;
@@ -41,6 +41,6 @@ export interface MenuProps {
 export interface ContextMenuProps {
   at: Point | null;
   label: string;
-  entries: MenuProps['entries'];
+  entries: readonly MenuEntry[];
   onClose: () => void;
 }
