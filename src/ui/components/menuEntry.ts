@@ -41,6 +41,6 @@ export interface MenuProps {
 export interface ContextMenuProps {
   at: Point | null;
   label: string;
-  entries: readonly MenuEntry[];
+  entries: MenuProps['entries'];
   onClose: () => void;
 }

@@ -230,22 +230,19 @@ function memberEntries(page: PageController, cluster: ClusterHandle, node: NodeF
     ...(id === 'remove' ? { bad: true } : id === 'transfer' ? { shortcut: 'L' } : {}),
   }));
   if (node.role !== 'leader' || node.status === 'down') return entries;
-  const targets = () =>
-    leaderTransferTargets(cluster.store.getState().frame, currentStateOf(cluster, node)).map(
-      ({ to, behind, isDown, command }): MenuEntry => ({
-        id: to,
-        label: memberActions.handOverTo(to, behind, isDown),
-        run: give(command),
-      }),
-    );
+  // This list doesn't follow the run: it is sorted by progress, so its entries would change places under the pointer.
+  const targets = leaderTransferTargets(frame, node).map(({ to, behind, isDown, command }): MenuEntry => ({
+    label: memberActions.handOverTo(to, behind, isDown),
+    run: give(command),
+  }));
   const last = entries.length - 1;
   return [
     ...entries.slice(0, last),
     {
       label: menu.handOver,
       gives: 'transfer',
-      run: () => tools.openNext(memberActions.handOverFrom(node.id), targets),
-      disabledReason: targets().length === 0 ? reasons.noSuccessor : null,
+      run: () => tools.openNext(memberActions.handOverFrom(node.id), () => targets),
+      disabledReason: targets.length === 0 ? reasons.noSuccessor : null,
     },
     ...entries.slice(last),
   ];
