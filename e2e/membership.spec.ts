@@ -115,7 +115,9 @@ test.describe('with everything shown', { tag: '@full' }, () => {
     await playground.key('ArrowLeft');
     await playground.key('ArrowLeft');
     await expect(playground.node('S4')).toHaveCount(0);
-    await playground.key('c');
+    // Any command starts a branch. This one, a timeout of S1, ends no worker itself.
+    await playground.key('1');
+    await playground.key('t');
     await workers(3);
   });
 });
