@@ -69,7 +69,7 @@ export function* importLogs(sources: readonly LogInputFile[], decode: TextDecode
   if (new Set(files.flatMap(({ clock }) => clock ?? [])).size > 1) warnings.add('clocksUnlike', { file: 0, line: 1 });
   const done: ImportProgress = { file: files.length, bytes: 0, of: 0, line: 0, lines: 0, events };
   yield done;
-  const { merged, messageOf } = mergeFiles(shared, buildStreams(logs, files, warnings), logs);
+  const { merged, messageOf } = mergeFiles(shared, buildStreams(logs, warnings), logs);
   yield done;
   const clusters = splitLogsIntoClusters(shared, merged, files);
   for (let i = 1; i < clusters; i += 1) warnings.add('otherCluster', shared.clusters.at(-i) ?? done);
@@ -143,7 +143,7 @@ function mergeFiles(
  * Divides the events into streams for merging. A file that a single process wrote, such as a test's output, is one stream. Lines
  * from several processes are split by node, because the tool that collected them may have interleaved them in any order.
  */
-function buildStreams(logs: readonly LogFileReader[], files: readonly ImportedFile[], warnings: WarningCollector): EventStream[] {
+function buildStreams(logs: readonly LogFileReader[], warnings: WarningCollector): EventStream[] {
   const streams: EventStream[] = [];
   const ofNodes = new Map<number, EventList>();
   for (const { format, record } of logs) {
@@ -156,7 +156,7 @@ function buildStreams(logs: readonly LogFileReader[], files: readonly ImportedFi
     else streams.push(record.events);
   }
   const textOf = ({ file, line }: ImportedEvent): string => logs[file]?.textAt(line) ?? '';
-  const ageOf = (file: number): number => parseRotatedName(files[file]?.name ?? '').age;
+  const ageOf = (file: number): number => logs[file]?.record.age ?? 0;
   for (const events of ofNodes.values()) streams.push(orderNodeEvents(events, textOf, ageOf, (event) => warnings.add('repeated', event)));
   return streams;
 }
