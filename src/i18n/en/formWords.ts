@@ -16,6 +16,7 @@ export interface NumberFieldError {
 }
 
 export const formValidationWords = {
+  // The errors name a range's fields by their labels.
   ...rangeWords,
   number: ({ where, low, high, whole, unit, found }: NumberFieldError) => {
     const upTo = high === null ? `of at least ${low}` : `from ${low} to ${high}`;

@@ -39,10 +39,10 @@ function describeRaftLineMistake(kind: 'misnamedField' | 'timeNotNumber' | 'time
   return `${quoteForMessage(field)} isn’t a field of @raft lines, so it wasn’t read${more}. Call it "${FIELDS_BY_PAPER_NAME.get(field)}".`;
 }
 
-function describeHistoryWarning(kind: 'mixedTypes' | 'indexSkips', more: string): string {
+function describeHistoryWarning(kind: 'mixedTypes' | 'indexSkips', where: string, more: string): string {
   return kind === 'mixedTypes'
-    ? ` has a key or value that differs from another only in its type, as 1 does from "1"${more}. They count as equal here.`
-    : `: :index skips numbers${more}. That is normal for a single key’s history. If operations on this register are missing, the verdict may be wrong.`;
+    ? `${where} has a key or value that differs from another only in its type, as 1 does from "1"${more}. They count as equal here.`
+    : `${where}: :index skips numbers${more}. That is normal for a single key’s history. If operations on this register are missing, the verdict may be wrong.`;
 }
 
 function describeInferredWriter(isRange: boolean): string {
@@ -77,7 +77,7 @@ export function describeWarning(trace: Files, { kind, count, format, ms, archive
       return `${file}: the beginning of this history is missing, so the first value is unknown.`;
     case 'mixedTypes':
     case 'indexSkips':
-      return `${where}${describeHistoryWarning(kind, more)}`;
+      return describeHistoryWarning(kind, where, more);
     case 'empty':
       return `${where}: the file is empty.`;
     case 'outside':
