@@ -99,6 +99,8 @@ const undecided: Readonly<Record<CheckUndecidedReason, (compared: string) => str
   inputUnread: (compared) => `Not decided: a part of the input couldn’t be checked. No violation is certain in the rest (${compared}).`,
   linesOutOfOrder: () =>
     'Not decided: the lines would violate it in this order, but a node’s timestamps step back. If its clock is right, sort them by time.',
+  filesOverlap: () =>
+    'Not decided: the lines would violate it in the order of their times, but two files of one node cover the same time. Check that "t" doesn’t start again with each process, and that the files are from one run.',
   maySpanRestore: () =>
     'Not decided: the lines would violate it, but the logs don’t show whether the cluster was restored between them. To decide, use every node’s unfiltered log from its start until after those lines, and check that the clocks agree.',
   linesMayBeLate: () =>

@@ -107,6 +107,8 @@ export type CheckUndecidedReason =
   | 'inputUnread'
   /** The rule would be violated, but the timestamps of a node that is involved step back. */
   | 'linesOutOfOrder'
+  /** The rule would be violated, but a node that is involved has two files for the same time. */
+  | 'filesOverlap'
   /** The rule would be violated, but one line may be from before a restore and another from after it. */
   | 'maySpanRestore'
   /** Followed logs would violate the rule, but a line that is late could explain that. */

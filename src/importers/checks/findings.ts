@@ -4,7 +4,7 @@ import type { ImportedTrace } from '../importedTrace.ts';
 import { checkAppliesByFile } from './applicableChecks.ts';
 import { lastLineNumber } from '../lines.ts';
 import { RestoreBoundaries } from '../restoreBoundaries.ts';
-import { misplacedLineDetector } from './lineOrder.ts';
+import { misplacedLineDetector, overlappingFilesDetector } from './lineOrder.ts';
 import {
   type CheckUndecidedReason,
   type LogCheckId,
@@ -77,12 +77,14 @@ export class LogCheckAccumulator {
 /** Returns a function that gives the reason why a violation may have another explanation, or null if it has none. */
 export function violationDoubtDetector(trace: ImportedTrace): (violation: EventViolation) => CheckUndecidedReason | null {
   const mayBeMisplaced = misplacedLineDetector(trace);
+  const restsOnOverlap = overlappingFilesDetector(trace);
   const restores = new RestoreBoundaries(trace);
   return (violation) => {
     const { kind, events } = violation;
     if (events.some((event) => mayBeTruncated(trace, event))) return 'lastLineOpen';
     if (restores.maySeparateEvents(events)) return 'maySpanRestore';
     if (mayBeMisplaced(violation)) return 'linesOutOfOrder';
+    if (restsOnOverlap(violation)) return 'filesOverlap';
     if (kind === 'commitFell' && trace.lanes[violation.lane]?.hidesStarts === true) return 'mayHaveRestarted';
     if (kind === 'commitFell' && mayEncloseUnreadLine(trace, events)) return 'inputUnread';
     if ((kind === 'twoLeaders' || kind === 'twoVotes') && events.some((event) => isTermAssumed(trace, event))) return 'termAssumed';

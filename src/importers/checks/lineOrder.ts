@@ -56,3 +56,26 @@ export function misplacedLineDetector(trace: ImportedTrace): (violation: LogViol
       return next !== undefined && next.from <= to;
     });
 }
+
+/** Returns the lanes whose node reports its state in two files for the same time. Lines that a test harness adds, such as `stop`, don't count. */
+function lanesWithOverlappingFiles({ events, lanes }: ImportedTrace): ReadonlySet<number> {
+  const periodsByFile = lanes.map(() => new Map<number, { from: number; to: number }>());
+  for (const { lane, file, time, reported } of events) {
+    if (time === null || (reported.term === undefined && reported.commit === undefined)) continue;
+    const period = periodsByFile[lane]?.get(file);
+    if (period === undefined) periodsByFile[lane]?.set(file, { from: time, to: time });
+    else period.to = Math.max(period.to, time);
+  }
+  const overlap = (periods: readonly { from: number; to: number }[]): boolean =>
+    periods.some(({ from }, i) => from < (periods[i - 1]?.to ?? -Infinity));
+  return new Set(periodsByFile.flatMap((byFile, lane) => (overlap([...byFile.values()]) ? lane : [])));
+}
+
+/**
+ * Returns a function that says whether a violation may only be an effect of merging a node's files by time. If each process counts
+ * its time from its own start, the merge mixes the lines of successive processes.
+ */
+export function overlappingFilesDetector(trace: ImportedTrace): (violation: LogViolation) => boolean {
+  let lanes: ReadonlySet<number> | undefined;
+  return (violation) => periodsThatNeedOrder(trace, violation).some(({ lane }) => (lanes ??= lanesWithOverlappingFiles(trace)).has(lane));
+}

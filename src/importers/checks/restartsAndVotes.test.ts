@@ -1,4 +1,4 @@
-// Tests the checks of terms across a restart, and of votes that only a sent reply shows, in `@raft` lines.
+// Tests the checks of terms and commit indexes across a restart, and of votes that only a sent reply shows, in `@raft` lines.
 import { describe, expect, it } from 'vitest';
 import { importTexts, verdictOf } from '../read.testkit.ts';
 import type { LogCheckId } from './checkVerdict.ts';
@@ -71,5 +71,30 @@ describe('a granted vote that the node sends', () => {
     const arrives = (n: string, term: number) => ({ n, term, recv: { type: 'RequestVoteReply', from: 'S1', term: 3, ok: true } });
     expect(judge('oneVote', arrives('S2', 3), arrives('S3', 3))).toBe('violated');
     expect(judge('oneVote', arrives('S2', 3), arrives('S3', 4))).not.toBe('violated');
+  });
+});
+
+describe('one file for each process of a node', () => {
+  const file = (...lines: readonly object[]): string => lines.map((line) => `@raft ${JSON.stringify({ n: 'S1', ...line })}\n`).join('');
+  const results = (...files: readonly string[]) =>
+    (['monotoneTerm', 'monotoneCommit'] as const).map((check) => {
+      const verdict = verdictOf(importTexts(...files), check);
+      return verdict?.result === 'undecided' ? verdict.why : verdict?.result;
+    });
+  const first = file({ t: 0, start: true, term: 0, commit: 0 }, { t: 100, term: 1 }, { t: 300, commit: 2 });
+  const second = (t: number) => file({ t, start: true, term: 1, commit: 0 }, { t: t + 50, term: 2 }, { t: t + 200, commit: 3 });
+  const falling = file({ t: 400, start: true, term: 2, commit: 3 }, { t: 500, term: 1, commit: 2 });
+
+  it('holds on a shared clock', () => {
+    expect(results(first, second(301))).toEqual(['holds', 'holds']);
+  });
+
+  it('is undecided if each process counts its time from its own start', () => {
+    expect(results(first, second(1))).toEqual(['filesOverlap', 'filesOverlap']);
+  });
+
+  it('is violated if the files follow each other, also beside a test harness’s file', () => {
+    expect(results(first, falling)).toEqual(['violated', 'violated']);
+    expect(results(first, falling, file({ t: 50, cut: ['S2'] }, { t: 450, cut: [] }))).toEqual(['violated', 'violated']);
   });
 });
