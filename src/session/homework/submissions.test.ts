@@ -25,6 +25,14 @@ it.each([
   expect(namesIn(header, [cell, cell, cell])).toEqual([null, null, null]);
 });
 
+it('lists every student of a class list in which no link is an answer', () => {
+  expect(findSubmissions('Name,Answer\nAnn,https://example.org/x\nBob,\nCy,see mail\n').submissions).toEqual([
+    { row: 2, name: 'Ann', link: null, empty: false },
+    { row: 3, name: 'Bob', link: null, empty: true },
+    { row: 4, name: 'Cy', link: null, empty: false },
+  ]);
+});
+
 it('prefers a name to an address', () => {
   expect(findSubmissions('Email,Name,Link\nmo@uni.edu,Mo,#v1.c.link').submissions).toMatchObject([{ name: 'Mo' }]);
 });

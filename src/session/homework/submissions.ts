@@ -42,6 +42,7 @@ const TASK_LABEL = /^(the )?(task|homework|hw|assignment|exercise|teacher|lectur
 /** Matches the start of a mail's greeting or sign-off. */
 const MAIL_PHRASE =
   /^\s*(dear|hi|hello|hey|good (morning|afternoon|evening)|best|(kind |warm )?regards|thanks|thank you|cheers|sincerely|hallo|liebe[rs]?|sehr geehrter?|bonjour|hola)(\s|[.!]?$)/i;
+const ANY_LINK = /https?:\/\/|#v\d/;
 const MAIL_HEADER_OR_SIGNATURE = /^(From: |MIME-Version: |-- \r?$)/im;
 /** The number of characters that are examined to guess a table's separator. */
 const SEPARATOR_SAMPLE_CHARS = 100_000;
@@ -148,12 +149,20 @@ function findHeaderRow(rows: readonly (readonly string[])[], links: number): num
   );
 }
 
-/** Returns the column with the most answer links, or null if the text is not a table of answers. */
+/**
+ * Returns the column with the most answer links, or null if the text is not a table of answers. In a class list without any answer,
+ * other links mark the column.
+ */
 function findLinkColumn(rows: readonly (readonly string[])[]): number | null {
+  const withAnswers = columnWithMost(rows, (cell) => linksIn(cell, 'a').length > 0);
+  if (withAnswers !== null || rows[0]?.some(isNameHeader) !== true) return withAnswers;
+  return columnWithMost(rows, (cell) => ANY_LINK.test(cell) && !hasTaskLink(cell));
+}
+
+function columnWithMost(rows: readonly (readonly string[])[], matches: (cell: string) => boolean): number | null {
   const counts = Array.from({ length: widthOf(rows) }, () => 0);
   if (counts.length < 2) return null;
-  for (const row of rows)
-    for (const [column, cell] of row.entries()) if (linksIn(cell, 'a').length > 0) counts[column] = (counts[column] ?? 0) + 1;
+  for (const row of rows) for (const [column, cell] of row.entries()) if (matches(cell)) counts[column] = (counts[column] ?? 0) + 1;
   const max = counts.reduce((a, b) => Math.max(a, b));
   return max === 0 ? null : counts.lastIndexOf(max);
 }
@@ -197,7 +206,7 @@ function submissionsFromLines(text: string): Submission[] {
     const fresh = links.filter((link) => !(hasMailParts && seen.has(link)));
     for (const link of links) seen.add(link);
     if (links.length > 0) return fresh.map((link) => ({ row: i + 1, name: null, link, empty: false }));
-    const isOther = (hasMailParts ? /#v\d/ : /https?:\/\/|#v\d/).test(line) && !hasTaskLink(line);
+    const isOther = (hasMailParts ? /#v\d/ : ANY_LINK).test(line) && !hasTaskLink(line);
     return isOther ? [{ row: i + 1, name: null, link: null, empty: false }] : [];
   });
 }
