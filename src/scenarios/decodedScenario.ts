@@ -145,3 +145,7 @@ export const minimalFailureReasonFormatter: FailureReasonFormatter = {
   idle: ({ kind }) => kind,
   violation: ({ kind }) => kind,
 };
+
+export function isAssertion(step: SingleStep): step is Extract<SingleStep, { kind: 'expect' | 'until' }> {
+  return step.kind === 'expect' || step.kind === 'until';
+}

@@ -1,22 +1,50 @@
 // Finds valid parts of an expectation that can't match what their author meant. Under `not` or `absent`, they would pass silently.
 
 import { escapeAndTruncate } from '../base/escapeText.ts';
-import type { Json, MatcherDocument, ScenarioState } from '../trace/scenario.ts';
+import type { Json, MatcherDocument, ScenarioNodeState, ScenarioState } from '../trace/scenario.ts';
 import { childJsonPath, isJsonObject } from './decode/reader.ts';
 import { hasMatcherKey } from './decode/readExpectation.ts';
 import type { Expectation } from './decodedScenario.ts';
 import { PATH_MAX } from './expectation.ts';
+import { entriesOf, valueAt } from './jsonAccess.ts';
 
 export interface ExpectationMistake {
   readonly path: string;
-  readonly mistake: 'impossibleCommand' | 'otherType' | 'roundOutsideRepeat' | 'notWritten';
+  readonly mistake: 'impossibleCommand' | 'otherType' | 'roundOutsideRepeat' | 'notWritten' | 'nodeDown' | 'inSnapshot' | 'partOfReason';
 }
 
 export function* findExpectationMistakes({ partial, node, everyNode }: Expectation, state: ScenarioState): Generator<ExpectationMistake> {
   yield* mistakesIn(partial, state, '');
-  if (node !== undefined) yield* mistakesIn(node.partial, state.nodes[node.id], 'node');
-  if (everyNode === undefined) return;
-  for (const each of Object.values(state.nodes)) if (each.up) yield* mistakesIn(everyNode, each, 'everyNode');
+  yield* partialReasons(partial, state);
+  for (const [id, each] of entriesOf(partial['nodes'])) yield* mistakesAboutNode(each, state.nodes[id], childJsonPath('nodes', id));
+  const parts: [expected: Json, actual: ScenarioNodeState | undefined, path: string][] = [];
+  if (node !== undefined) parts.push([node.partial, state.nodes[node.id], 'node']);
+  if (everyNode !== undefined) for (const each of Object.values(state.nodes)) if (each.up) parts.push([everyNode, each, 'everyNode']);
+  for (const part of parts) {
+    yield* mistakesIn(...part);
+    yield* mistakesAboutNode(...part);
+  }
+}
+
+/** Finds the parts that hold only because the node is down, or has discarded the start of its log. */
+function* mistakesAboutNode(expected: Json, actual: ScenarioNodeState | undefined, path: string): Generator<ExpectationMistake> {
+  if (actual === undefined) return;
+  if (!actual.up && valueAt(expected, ['up']) === undefined) {
+    if (valueAt(expected, ['role']) !== undefined) yield mistakeAt(`${path}.role`, 'nodeDown');
+    if (valueAt(expected, ['state']) !== undefined) yield mistakeAt(`${path}.state`, 'nodeDown');
+  }
+  const write = valueAt(expected, ['log', 'not', 'contains', 'command', 'set']);
+  const isApplied = Array.isArray(write) && typeof write[0] === 'string' && valueAt(actual.state, [write[0]]) === write[1];
+  if (isApplied && actual.firstIndex > 1) yield mistakeAt(`${path}.log`, 'inSnapshot');
+}
+
+/** Finds a forbidden reason that is only a part of an actual one. */
+function* partialReasons(partial: Json, state: ScenarioState): Generator<ExpectationMistake> {
+  for (const list of ['requests', 'refusals'] as const) {
+    const text = valueAt(partial, [list, 'not', 'contains', 'reason']);
+    if (typeof text === 'string' && state[list].some(({ reason }) => reason !== text && reason?.includes(text)))
+      yield mistakeAt(`${list}.not.contains.reason`, 'partOfReason');
+  }
 }
 
 function mistakeAt(path: string, mistake: ExpectationMistake['mistake']): ExpectationMistake {

@@ -16,6 +16,7 @@ import { checkExpectation, waitForExpectation } from './assertions.ts';
 import {
   type Expectation,
   type IneffectiveStepReason,
+  isAssertion,
   type Scenario,
   type SimulationAction,
   type SingleStep,
@@ -139,10 +140,6 @@ export function* runScenarioResumable(
   return execution.outcome(exceptions);
 }
 
-function isAssertion(step: SingleStep): step is Extract<SingleStep, { kind: 'expect' | 'until' }> {
-  return step.kind === 'expect' || step.kind === 'until';
-}
-
 /** Runs a scenario's steps one at a time, and keeps what later steps and the outcome need to know about earlier ones. */
 class ScenarioExecution {
   readonly #exact: boolean;
@@ -216,9 +213,14 @@ class ScenarioExecution {
 
   outcome(exceptions: readonly ScenarioStepProblem[]): ScenarioOutcome {
     const state = captureStateForExpectations(this.#world, this.#refusals, this.#formatter);
-    const reports = [...this.#reports, ...exceptions].map((report): ScenarioStepProblem => {
+    const skippedPaths = new Set<string>();
+    const reports = [...this.#reports, ...exceptions].flatMap((report): ScenarioStepProblem | [] => {
       const reason = this.#skipped.get(report);
-      return reason === undefined ? report : { ...report, kind: 'failed', reason };
+      if (reason === undefined) return report;
+      // Like a mismatch, a skipped step in a `repeat` is reported for its first round only.
+      if (report.repetition !== undefined && skippedPaths.has(report.repetition.path)) return [];
+      if (report.repetition !== undefined) skippedPaths.add(report.repetition.path);
+      return { ...report, kind: 'failed', reason };
     });
     const expectedViolations = [...this.#expectedViolations];
     const run = this.#world.simulation.toRun();

@@ -7,6 +7,7 @@ import type { Json } from '../trace/scenario.ts';
 import { childJsonPath, isJsonObject } from './decode/reader.ts';
 import type { Expectation } from './decodedScenario.ts';
 import { PATH_MAX } from './expectation.ts';
+import { entriesOf, valueAt } from './jsonAccess.ts';
 
 const OPERATIONS = ['set', 'append', 'cas', 'delete'];
 
@@ -53,12 +54,4 @@ function absenceChecksOfNode(expected: Json | undefined, path: string): AbsenceC
 /** Returns a command's operation with its operands, unless one of them is a matcher. */
 function literalOperationsOf(command: unknown): [name: string, operands: Json][] {
   return entriesOf(command).filter(([name, operands]) => OPERATIONS.includes(name) && ![operands].flat().some(isJsonObject));
-}
-
-function entriesOf(value: unknown): [string, Json][] {
-  return isJsonObject(value) ? Object.entries(value as Record<string, Json>) : [];
-}
-
-function valueAt(root: unknown, keys: readonly string[]): unknown {
-  return keys.reduce((value, key) => (isJsonObject(value) ? value[key] : undefined), root);
 }

@@ -192,6 +192,11 @@ describe('repeat', () => {
   });
 });
 
+it('reports an assertion in a repeat once if it can’t be checked', () => {
+  const { ok, lines } = play([{ repeat: 5, steps: [{ expect: { node: { id: leader, up: true } } }] }]);
+  expect({ ok, lines }).toEqual({ ok: false, lines: [expect.stringContaining('round 1')] });
+});
+
 describe('an invalid step', () => {
   it.each<[path: string, expected: string, step: unknown]>([
     ['.expect.time.atleast', '"atLeast"', { expect: { time: { atleast: 1 } } }],
@@ -272,6 +277,25 @@ describe('an expectation that passes by mistake', () => {
 
   it('gets a note about a request’s result', () => {
     expect(after({ expect: { requests: { last: { result: { not: '1' } } } } }).unchecked).toMatchObject([{ mistake: 'otherType' }]);
+  });
+
+  it.each([{ role: 'follower' }, { state: { x: { absent: true } } }])('gets a note if %j holds because the node is down', (part) => {
+    const linesWith = (more: object) => after({ crash: 'S1' }, { expect: { nodes: { S1: { ...part, ...more } } } }).lines;
+    expect(linesWith({})).toEqual([expect.stringContaining('the node is down')]);
+    expect(linesWith({ up: false })).toEqual([]);
+  });
+
+  it('gets a note if a snapshot has replaced the entry', () => {
+    const isAbsent = { expect: { nodes: { S1: lacks({ set: ['x', '1'] }) } } };
+    expect(after({ compact: { node: 'S1' } }, isAbsent)).toMatchObject({ ok: true, unchecked: [{ mistake: 'inSnapshot' }] });
+    expect(after(isAbsent)).toMatchObject({ ok: false, unchecked: [] });
+  });
+
+  it('gets a note if it forbids only a part of a reason', () => {
+    const forbid = (reason: string) =>
+      after({ propose: { to: 'S2', set: ['y', '2'] } }, { expect: { requests: { not: { contains: { reason } } } } });
+    expect(forbid('not the leader')).toMatchObject({ ok: true, unchecked: [{ mistake: 'partOfReason' }] });
+    expect(forbid('S2 is not the leader; ask S1')).toMatchObject({ ok: false, unchecked: [] });
   });
 
   it('gets a note only before the write, or before an automatic client that may make it', () => {

@@ -54,6 +54,9 @@ const EXPECTATION_MISTAKES = {
     '"not" holds only because the value has another type. A text is compared whole, and "contains", "last" and "length" need a list',
   roundOutsideRepeat: '{i} is outside any repeat, so it isn’t replaced',
   notWritten: 'no earlier step writes this, so it is always absent',
+  nodeDown: 'the node is down, so it counts as a follower and has only its snapshot’s state. If that is meant, add "up": false',
+  inSnapshot: 'the node has applied this write, and its log lacks the entries that a snapshot has replaced',
+  partOfReason: 'this is only a part of a reason, and a text is compared whole',
 };
 
 /** Formats the warning for a part of an expectation that checks nothing. */
