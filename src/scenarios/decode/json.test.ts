@@ -60,7 +60,9 @@ describe('parseJson', () => {
 
   const invalidTexts: readonly (readonly [text: string, facts: RejectionFacts])[] = [
     ['{"a" 1}', { path: 'line 1, column 6', expected: '":"', found: '"1"' }],
-    ['{"a":1,\n}', { path: 'line 2, column 1', found: '"}"' }],
+    ['{"a":1,\n}', { path: 'line 1, column 7', found: '","' }],
+    ['[1, ]', { path: 'line 1, column 3', found: '","' }],
+    ['// comment\r{"a":1,\r\nb', { path: 'line 3, column 1', found: '"b"' }],
     ['[1 2]', { path: 'line 1, column 4', expected: '"," "]"', found: '"2"' }],
     ['"a\nb"', { path: 'line 1, column 3', found: '"\\n"' }],
     ['"\\u12g4"', { path: 'line 1, column 2', expected: '"\\u"', found: '"\\\\"' }],
@@ -83,7 +85,8 @@ describe('parseJson', () => {
   it('words each kind of error as a sentence', () => {
     expect(oneMessagePerKind(invalidTexts.map(([text]) => rejectionMessage(() => parseJson(text))))).toMatchInlineSnapshot(`
       "line 1, column 6 (not valid JSON): expected ":", found "1"
-      line 2, column 1 (not valid JSON): expected a key in double quotes, found "}"
+      line 1, column 7 (not valid JSON): expected no comma after the last item, found ","
+      line 3, column 1 (not valid JSON): expected a key in double quotes, found "b"
       line 1, column 4 (not valid JSON): expected "," or "]", found "2"
       line 1, column 3 (not valid JSON): expected a closing double quote, found "\\n"
       line 1, column 2 (not valid JSON): expected four hexadecimal digits after "\\u", found "\\\\"

@@ -79,7 +79,7 @@ function readObject(cursor: Cursor, depth: number): Json {
     if (key in value) fail({ ...cursor, at: start }, 'each key once', `${describeJsonValue(key)} a second time`);
     if (!consume(cursor, ':')) fail(cursor, '":"');
     value[key] = readValue(cursor, depth + 1);
-  } while (consume(cursor, ','));
+  } while (consumeSeparator(cursor));
   if (!consume(cursor, '}')) fail(cursor, '"," or "}"');
   return value;
 }
@@ -89,7 +89,7 @@ function readList(cursor: Cursor, depth: number): Json {
   cursor.at += 1;
   if (consume(cursor, ']')) return value;
   do value.push(readValue(cursor, depth + 1));
-  while (consume(cursor, ','));
+  while (consumeSeparator(cursor));
   if (!consume(cursor, ']')) fail(cursor, '"," or "]"');
   return value;
 }
@@ -149,7 +149,15 @@ function consume(cursor: Cursor, token: string): boolean {
   return true;
 }
 
-const COMMENT = /\/\/[^\n]*|\/\*[^]*?\*\//y;
+/** Consumes a comma if one comes next, and rejects one before a closing bracket. Returns whether there was one. */
+function consumeSeparator(cursor: Cursor): boolean {
+  if (!consume(cursor, ',')) return false;
+  const comma = { ...cursor, at: cursor.at - 1 };
+  if (consume(cursor, ']') || consume(cursor, '}')) fail(comma, 'no comma after the last item');
+  return true;
+}
+
+const COMMENT = /\/\/[^\r\n]*|\/\*[^]*?\*\//y;
 
 /** Skips white space and comments. Comments are allowed because the example in the documentation has some, and people copy it. */
 function skipSpace(cursor: Cursor): void {
@@ -163,7 +171,7 @@ function skipSpace(cursor: Cursor): void {
 }
 
 function fail(cursor: Cursor, expected: string, found?: string): never {
-  const before = cursor.text.slice(0, cursor.at).split('\n');
+  const before = cursor.text.slice(0, cursor.at).split(/\r\n?|\n/);
   const column = (before.at(-1)?.length ?? 0) + 1;
   const here = cursor.at >= cursor.text.length ? 'the end of the document' : nextWord(cursor);
   throw new ScenarioError(`line ${before.length}, column ${column} (not valid JSON)`, expected, found ?? here);
