@@ -26,6 +26,29 @@ it.each<[string, StepDocument[]]>([
   expect(await driver.takeWarnings()).toEqual([]);
 });
 
+it('checkProperties() warns that an early command has dropped the scenario’s expectations', async () => {
+  const warningsAfterCrash = async (steps: StepDocument[], playsFirst: boolean) => {
+    await driver.open({ scenario: manualNetworkScenario(steps) });
+    if (playsFirst) await driver.playToEnd();
+    await driver.step({ crash: 'S2' });
+    await driver.checkProperties();
+    return driver.takeWarnings();
+  };
+  const steps = [...ELECT_S1_SCENARIO_STEPS, { expect: { leader: 'S1' } }];
+  expect(await warningsAfterCrash(steps, false)).toEqual([expect.stringContaining('expectations weren’t checked')]);
+  expect(await warningsAfterCrash(steps, true)).toEqual([]);
+  expect(await warningsAfterCrash([...ELECT_S1_SCENARIO_STEPS], false)).toEqual([]);
+});
+
+it.each<[unknown, string]>([
+  [{ scenario: undefined }, 'a document or its text'],
+  [{ scenario: '../failover.json' }, 'readFileSync'],
+  [{ scenario: new Uint8Array(2) }, 'utf8'],
+  [{ version: 1, cluster: { nodes: ['S1'] } }, 'open({ scenario })'],
+])('open(%o) says what it takes instead', async (source, hint) => {
+  await expect(driver.open(source as never)).rejects.toThrow(hint);
+});
+
 it('playToEnd() warns of a violation unless the scenario expects it', async () => {
   const split: StepDocument[] = [
     {

@@ -23,6 +23,7 @@ it.each<[step: object, call: (cluster: RaftCluster) => Promise<unknown>]>([
 
 it('rejects a condition that is neither a function nor an expectation', async () => {
   await expect(new RaftCluster({} as Page, '').until('leader' as never)).rejects.toThrow("found 'leader'");
+  await expect(new RaftCluster({} as Page, '').until(Promise.resolve(false) as never)).rejects.toThrow('found a promise');
 });
 
 it('prints the warnings of the page’s driver', async () => {

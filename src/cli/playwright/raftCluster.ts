@@ -83,6 +83,8 @@ export class RaftCluster {
   async until(condition: Condition | ExpectationDocument, options: WaitOptions = {}): Promise<ClusterNow> {
     warnOfUnknownOptions('until', options, ['within']);
     const { within } = options;
+    if (condition instanceof Promise)
+      throw new Error('until: expected a function or an expectation, found a promise. Pass the function itself, not its result.');
     if (typeof condition === 'object') return this.step({ until: condition, ...(within !== undefined && { within }) });
     if (typeof condition !== 'function') throw new Error(`until: expected a function or an expectation, found ${inspect(condition)}`);
     // An error in the condition belongs to the test, so it is rethrown unchanged instead of passing through the page.

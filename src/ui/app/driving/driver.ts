@@ -55,7 +55,7 @@ export function createAutomationDriver(page: PageController): PlaygroundDriver {
     step: (step) => act(() => steps.play(step)),
     until: (condition, within, name = String(condition)) => act(() => waitForCondition(page, condition, name, within)),
     playToEnd: () => act(async () => steps.continueAfter(await playToEnd(page, warn))),
-    checkProperties: () => call(() => checkProperties(page)),
+    checkProperties: () => call(() => checkProperties(page, warn)),
     leader: ({ within } = {}) => call(() => waitForLeader(page, within)),
     agreement: (nodes = [], { within } = {}) =>
       act(async () => {
@@ -107,6 +107,7 @@ const SETTINGS: Record<keyof NewCluster, true> = {
 function openSource(page: PageController, source: RunSource): Promise<boolean> {
   cancelNavigation();
   if ('link' in source) return openUrlHash(page, source.link.slice(Math.max(0, source.link.indexOf('#'))));
+  checkScenarioArgument(source);
   const given = Object.entries<unknown>({ ...source }).filter(([, value]) => value !== undefined);
   const text =
     'scenario' in source
@@ -118,6 +119,18 @@ function openSource(page: PageController, source: RunSource): Promise<boolean> {
   // Decode the scenario here only to throw the parser's own error, which is more precise than the page's notice.
   decodeScenario(text);
   return page.openScenario(text, 'the run');
+}
+
+/** Explains the mistakes in a call of `open` that the parser would report as a malformed document. */
+function checkScenarioArgument(source: RunSource): void {
+  if (!('scenario' in source)) {
+    if ('version' in source && 'cluster' in source) throw new Error('This is a scenario. Pass it as open({ scenario }).');
+    return;
+  }
+  const scenario: unknown = source.scenario;
+  const isPath = typeof scenario === 'string' && /^[^{\n]+\.json$/i.test(scenario);
+  if (scenario === undefined || isPath || ArrayBuffer.isView(scenario))
+    throw new Error("scenario: expected a document or its text. For a file, pass readFileSync(path, 'utf8').");
 }
 
 /** Returns the text of the scenario, in which the given settings replace its own. */

@@ -3,7 +3,9 @@
  * if the whole run has been played and every check reached a conclusion.
  */
 import { escapeAndTruncate } from '../../../base/escapeText.ts';
+import { decodeScenario } from '../../../scenarios/decode/decode.ts';
 import { parseJson } from '../../../scenarios/decode/json.ts';
+import { isAssertion, unrolled } from '../../../scenarios/decodedScenario.ts';
 import { setupToScenarioFields } from '../../../scenarios/export/writeRun.ts';
 import type { SafetyVerdictEvidence } from '../../../session/contract/inspection.ts';
 import type { PageController } from '../../../session/contract/page.ts';
@@ -54,9 +56,14 @@ export async function playToEnd(page: PageController, warn: Warn): Promise<Playe
   return { count: scenario.steps, refusals, names: new Map(scenario.names) };
 }
 
-export async function checkProperties(page: PageController): Promise<PropertyCheck> {
-  const audit = await queryEngine(page, 'audit', currentScenarioSource(page));
+export async function checkProperties(page: PageController, warn: Warn): Promise<PropertyCheck> {
+  const document = currentScenarioSource(page);
+  const audit = await queryEngine(page, 'audit', document);
   const { violations, linearizable, stops, scenario } = audit;
+  if (document !== null && scenario === null && decodeScenario(document).steps.flatMap(unrolled).some(isAssertion))
+    warn(
+      'the run differs from its scenario, whose expectations weren’t checked. Call playToEnd() before any command, and after changeCode().',
+    );
   if (violations.length > 0) {
     const firstOfEach = violations.filter(({ property }, i) => violations.findIndex((each) => each.property === property) === i);
     return { verdict: 'violated', reasons: firstOfEach.map(formatViolationLine) };
