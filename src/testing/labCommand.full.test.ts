@@ -172,6 +172,7 @@ describe('the lab command', { timeout }, () => {
       confirmed: ['term', 'vote', 'role', 'log'],
       conflicts: { commit: expect.stringContaining('before any server had that entry') as string },
       passed: { TestSnapshots: 2 },
+      vetErrors: null,
       failure: null,
     });
   });
@@ -182,6 +183,16 @@ describe('the lab command', { timeout }, () => {
     expect(await lab(dir, ['Snapshots'])).toMatchObject({
       code: 3,
       stdout: expect.stringContaining('TestSnapshots was skipped') as string,
+    });
+  });
+
+  it('warns if go test would refuse code that passes', async () => {
+    const dir = checkOut('2022');
+    edit(join(dir, 'src/raft/raft.go'), '"os"', '"os"; "fmt"');
+    edit(join(dir, 'src/raft/raft.go'), 'type ApplyMsg', 'func describe() string { return fmt.Sprintf("%d %d", 1) }; type ApplyMsg');
+    expect(await lab(dir, ['Snapshots'])).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/“go test” refuses.*\n.*raft\.go:.*reads arg #2/) as string,
     });
   });
 

@@ -104,7 +104,8 @@ const decodeEntry = (entry: unknown): unknown => (isRecord(entry) ? { ...entry, 
 export function parseReply(line: string): UnvalidatedUserObject {
   let answer: unknown;
   try {
-    answer = JSON.parse(line);
+    // Some writers, as in .NET, start their output with a byte order mark.
+    answer = JSON.parse(line.replace(/^\uFEFF/, ''));
   } catch {
     answer = null;
   }

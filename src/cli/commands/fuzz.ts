@@ -1,5 +1,5 @@
 /** `raft-playground fuzz`: random runs with every invariant checked after every event. Each failure comes with a command that reproduces it. */
-import { accessSync, constants, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fuzzOneSeed, type FuzzRunResult, type FuzzStrategy } from '../../fuzzer/fuzzRun.ts';
 import { startSameThreadRun, runToEventCount } from '../../hosts/inline/sameThreadHost.ts';
@@ -18,6 +18,7 @@ import { DEFAULT_EVENTS_PER_RUN, FUZZ_OPTIONS, parseFuzzSettings, type FuzzSetti
 import { FuzzTally } from '../fuzz/tally.ts';
 import { runFileOperation } from '../io/files.ts';
 import { subcommandLaunchPrefix } from '../io/invocation.ts';
+import { checkOutputFolder } from '../io/outputFiles.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { fuzzUserActions } from '../sessionFuzz/runActions.ts';
@@ -56,7 +57,10 @@ export const fuzzCommand = defineCommand(
     settings.bugs.forEach(parseBugName);
     if (zoo !== null)
       return measureKnownBugDetection(first, last - first + 1, zoo, { arm, events }, terminal) ? EXIT_CODES.ok : EXIT_CODES.failed;
-    if (out !== null) makeOutputFolder(out);
+    if (out !== null) {
+      checkOutputFolder(out);
+      runFileOperation(out, 'write', (path) => mkdirSync(path, { recursive: true }));
+    }
     return fuzzSeeds(settings, terminal);
   },
 );
@@ -120,14 +124,6 @@ function reportFailure(
     printLine(`${String(event.id).padStart(6)} ${event.time.toFixed(3).padStart(10)} ms  ${plainText(englishWords.happened(event))}`);
   }
   printLine(`\n${JSON.stringify(small.run)}`);
-}
-
-/** Called before the first run, so that hours of fuzzing don't end with a file that can't be written. */
-function makeOutputFolder(folder: string): void {
-  runFileOperation(folder, 'write', (path) => {
-    mkdirSync(path, { recursive: true });
-    accessSync(path, constants.W_OK);
-  });
 }
 
 /** Replays `run` up to event `last`, and returns all its commands and its last 60 events. */

@@ -43,6 +43,15 @@ it.for(['type (\n\tRole int\n\tRaft struct {}\n)', 'type(Raft struct{})', ' type
   expect(findCheckout(dir).testerFiles).toContain('config.go');
 });
 
+it.for(['raft.go', 'raft.go/runs'])('refuses --out %s before it runs a test', async (out) => {
+  const dir = mkdtempSync(join(root, 'checkout'));
+  for (const name of ['raft.go', 'config.go']) writeFileSync(join(dir, name), 'type Raft struct {}');
+  vi.stubEnv('PATH', root);
+  const errors: string[] = [];
+  expect(await runWith(labCommand, ['--dir', dir, '--out', join(dir, out)], { printError: (line) => errors.push(line) })).toBe(2);
+  expect(errors).toEqual([expect.stringContaining('is a file')]);
+});
+
 it('selects tests by their name or a part of it', () => {
   const tests = ['TestBackup3B', 'TestFigure8', 'TestFigure8Unreliable3C'];
   expect(selectTests(tests, [])).toEqual(tests);

@@ -1,6 +1,7 @@
 /** `raft-playground lab`: runs the MIT 6.5840 lab's tests on a student's Go code, and checks Raft's invariants. docs/implement/mit-lab.md */
 import { availableParallelism } from 'node:os';
 import { runFileOperation } from '../io/files.ts';
+import { checkOutputFolder } from '../io/outputFiles.ts';
 import { formatPassFailLine } from '../io/style.ts';
 import { joinLines, type Terminal } from '../io/terminal.ts';
 import { LabBuilder } from '../lab/build.ts';
@@ -35,7 +36,7 @@ const OPTIONS = {
   timeout: {
     value: 'SECONDS',
     parse: integerParser(1, 86_400),
-    help: `Call a test hung after this long on its own clock. Default: ${DEFAULT_TIMEOUT_SECONDS}`,
+    help: `Call a test hung after this many seconds, virtual or real. Default: ${DEFAULT_TIMEOUT_SECONDS}`,
   },
   dir: { value: 'FOLDER', help: 'The lab’s folder. Default: the current one' },
   out: { value: 'FOLDER', help: 'Save a failed run here. Default: a new temporary folder' },
@@ -66,6 +67,7 @@ export const labCommand = defineCommand(
   async (parsed, context) => {
     const { options } = parsed;
     const checkout = runFileOperation(options.dir ?? '.', 'read', findCheckout);
+    if (options.out !== undefined) checkOutputFolder(options.out);
     const progress = new LabProgressLine(context.now);
     const result = await withWorkspace(context, (workspace) => {
       const timer = setInterval(() => context.progress(progress.describe(), LOG_PROGRESS_EVERY_MS), 500);
@@ -159,5 +161,6 @@ async function runLab(
     fields,
     tally,
     failure: failed && saveFailure({ ...failed, finding }, { fields, tally, sources }, options.out),
+    vetErrors: failed === undefined ? await builder.vetErrors() : undefined,
   };
 }

@@ -13,6 +13,7 @@ import { SNAPSHOT_RAFT_SOURCE } from '../../userCode/sources/variants.ts';
 import { WHOLE_RAFT } from '../../userCode/sources/wholeRaft.ts';
 import { displayFileName, emptyFileError, readTextFile, runFileOperation } from '../io/files.ts';
 import { subcommandLaunchPrefix, resolveUserPath } from '../io/invocation.ts';
+import { checkOutputFolder } from '../io/outputFiles.ts';
 import { type CommandContext, defineCommand, EXIT_CODES } from '../parser/command.ts';
 import type { OptionValues } from '../parser/options.ts';
 import { ArgumentError, errorMessage, UsageError } from '../parser/usageError.ts';
@@ -114,6 +115,7 @@ function testSettings(
   { stage, quick, regression, seed, verbose, link, json, runs, 'among-ours': amongOurs }: TestOptions,
   context: CommandContext,
 ): TestCommandSettings {
+  if (runs !== undefined) checkOutputFolder(runs);
   const selection = {
     quick,
     ...(seed !== undefined && { seed }),

@@ -1,5 +1,5 @@
-/** Keeps a command from writing over its input, or writing two outputs to one file. */
-import { type BigIntStats, fstatSync, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+/** Checks a command's outputs before it starts: that none replaces its input or another output, and that a folder can be written. */
+import { accessSync, type BigIntStats, constants, existsSync, fstatSync, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../parser/usageError.ts';
 import { displayFileName, runFileOperation } from './files.ts';
@@ -21,6 +21,20 @@ export function checkOutputFiles(input: string | null, outputs: Readonly<Record<
     if (use !== undefined) throw new UsageError(`--${option} ${displayFileName(name)} would overwrite ${use}. Choose another name.`);
     uses.set(identity, `the output of --${option}`);
   }
+}
+
+/**
+ * Checks that the folder `name` can be written or created, so that a long run doesn't end with a result that can't be saved.
+ * @throws UsageError if not
+ */
+export function checkOutputFolder(name: string): void {
+  runFileOperation(name, 'write', (path) => {
+    let existing = path;
+    while (!existsSync(existing) && dirname(existing) !== existing) existing = dirname(existing);
+    if (!statSync(existing).isDirectory())
+      throw new UsageError(`Can’t write to the folder ${displayFileName(name)}, because ${displayFileName(existing)} is a file.`);
+    accessSync(existing, constants.W_OK);
+  });
 }
 
 /** Returns null for a device or a pipe, which may be named twice without losing anything. */

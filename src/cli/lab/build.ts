@@ -61,6 +61,12 @@ export class LabBuilder {
     throw plain.code === 0 ? instrumentationError(built) : compileError(plain);
   }
 
+  /** Returns why a plain `go test` refuses the package, if it does. Unlike `build`, it runs some checks of `go vet`. */
+  async vetErrors(): Promise<string | undefined> {
+    const { code, stderr } = await this.#go('test', '-c', '-o', this.#path('plain.exe'), WITHOUT_DEBUG_INFO, '.');
+    return code === 0 ? undefined : excerpt(stderr);
+  }
+
   /** Returns an error if the lab's go.mod asks for a newer Go, which is then the likely reason why the package doesn't compile. */
   async #outdatedGoError(version: string, minor: number, { stderr }: ProcessResult): Promise<UsageError | undefined> {
     const [, needed] = /^1\.(\d+)/.exec((await this.#go('list', '-m', '-f', '{{.GoVersion}}')).stdout) ?? [];

@@ -30,7 +30,7 @@ export function explainFailure(history: History, end: EndRecord | undefined, rea
       ...shared,
       kind: 'hang',
       title: 'The test hangs.',
-      happened: [hung, step`No server’s lock was stuck.`],
+      happened: [hung, step`No server’s lock was stuck. If the test only needs longer, raise --timeout.`],
     };
   if (end.result === 'flood') {
     const sent = history.lines.findLastIndex(({ send }) => send !== undefined && !send.type.endsWith('Reply'));

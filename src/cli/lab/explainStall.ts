@@ -13,6 +13,7 @@ import type { LabTraceLine } from './traceLines.ts';
 const STUCK_MS = 1000;
 const MANY_LEADERS = 4;
 const MANY_REFUSALS = 3;
+const MANY_SPLIT_VOTES = 3;
 /** The lab's longest wait for an agreement. */
 const WINDOW_MS = 10_000;
 
@@ -131,9 +132,23 @@ function noLeader({ history, now, recent, span }: Ending): Finding | undefined {
         `${lastBallot.n} received the votes of a majority in term ${lastBallot.recv?.term}, but didn’t become leader.`,
       ),
     );
-  else happened.push(...describeRefusal(history, refused.at(-1)));
+  else happened.push(...(describeSplitVotes(history, requests, now.length) ?? describeRefusal(history, refused.at(-1))));
   // The line that returns a refusal is rarely the wrong one.
   return { ...base, happened, cause: [] };
+}
+
+/** Describes the terms in which so many of the `connected` servers were candidates that none could win, if there were several. */
+function describeSplitVotes(history: History, requests: readonly number[], connected: number): Step[] | undefined {
+  const byTerm = Map.groupBy(requests, (moment) => history.lines[moment]?.send?.term);
+  const splits = [...byTerm.values()].filter((moments) => {
+    const candidates = new Set(moments.map((moment) => history.lines[moment]?.n)).size;
+    return connected - candidates + 1 < history.majority;
+  });
+  if (splits.length < MANY_SPLIT_VOTES) return undefined;
+  return [
+    step`In ${splits.length} of these terms, so many servers were candidates that none could get a majority.`,
+    step`Check that each election timeout is drawn at random, from a wide range (§5.2).`,
+  ];
 }
 
 /** Describes the last refused vote, and says if the voter hadn't used its vote. */

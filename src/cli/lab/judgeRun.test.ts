@@ -250,6 +250,17 @@ describe('"failed to reach agreement"', () => {
     expect(text(stall(refused))).not.toContain('had voted for no one');
   });
 
+  it('finds split votes', () => {
+    const withCandidates = (candidates: readonly number[]) => {
+      const run = new RunScript();
+      for (const term of [1, 2, 3])
+        for (const n of candidates) run.campaign(n, term).call(n, (n + 1) % 3, 'RequestVote', { Term: term }, { VoteGranted: false });
+      return text(stall(run));
+    };
+    expect(withCandidates([0, 1, 2])).toContain('In 3 of these terms, so many servers were candidates');
+    expect(withCandidates([0, 1])).not.toContain('so many servers');
+  });
+
   it('finds a candidate that ignores its majority', () => {
     expect(text(stall(new RunScript().campaign(0, 1).vote(1, 0, 1)))).toContain('S0 received the votes of a majority in term 1');
   });

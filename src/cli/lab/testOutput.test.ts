@@ -41,3 +41,8 @@ it('finds the test’s warning about the term, which has no line break', () => {
   expect(parse(`${warning}  ... Passed --   3.0  3  112\n`).warning).toBe(warning);
   expect(parse('warning: my own debugging output\n').warning).toBeUndefined();
 });
+
+it('quotes labrpc’s error without the number that the hooks add to a method', () => {
+  const { lastLine } = parse('2027/01/10 12:00:00 labrpc.Service.dispatch(): unknown method Vote in Raft.Vote 4; expecting one of [Ask]\n');
+  expect(lastLine).toContain('in Raft.Vote; expecting');
+});

@@ -25,7 +25,11 @@ export function parseTestOutput(output: string, checkout: Pick<Checkout, 'folder
   const message = lastMatch(/(apply error: .*)/g) ?? lastMatch(/^Fatal: (.*)/gm) ?? lastMatch(/^ {4,}\w+\.go:\d+: (.*)/gm);
   const panic = /^(?:panic|fatal error): .*/m.exec(output);
   const printed = output.trimEnd();
-  const lastLine = printed.slice(printed.lastIndexOf('\n') + 1).replace(/^\d{4}\/\d\d\/\d\d [\d:.]+ |^=== RUN .*/, '');
+  const lastLine = printed
+    .slice(printed.lastIndexOf('\n') + 1)
+    .replace(/^\d{4}\/\d\d\/\d\d [\d:.]+ |^=== RUN .*/, '')
+    // The hooks append a call's number to the name of its method.
+    .replace(/^(labrpc\S+ unknown (?:method|service) \S+ in \S+) \d+;/, '$1;');
   return {
     ...(output.includes(TERM_WARNING) && { warning: TERM_WARNING }),
     ...(lastLine !== '' && { lastLine: escapeAndTruncate(lastLine, MAX_MESSAGE_LENGTH) }),

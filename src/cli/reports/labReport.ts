@@ -51,6 +51,8 @@ export interface LabResult {
   readonly fields: FieldPaths;
   readonly tally: LabTally;
   readonly failure: SavedFailure | undefined;
+  /** Why a plain `go test` refuses the package. This is checked only if no run failed. */
+  readonly vetErrors?: string | undefined;
 }
 
 /** A failed run and its saved files. The terminal and the page both present `report`. */
@@ -101,7 +103,7 @@ export function describeDoubts({ fields, tally }: Pick<LabResult, 'fields' | 'ta
 }
 
 export function formatLabResult(result: LabResult, style: AnsiTextStyles): string[] {
-  const { failure, tally, fields } = result;
+  const { failure, tally, fields, vetErrors } = result;
   const doubts = describeDoubts(result).map((text) => formatPassFailLine('undecided', text, style));
   if (failure !== undefined)
     return [...formatExplanation(failure.report, style, failure.finding.failedCheck), ...formatSavedFiles(failure), ...doubts];
@@ -122,6 +124,7 @@ export function formatLabResult(result: LabResult, style: AnsiTextStyles): strin
     ...(unused.length === 0 ? [] : [`No run confirmed the ${listed(unused)} ${noun}, so rules that need ${pronoun} weren’t checked.`]),
     ...doubts,
     ...[...tally.labgob, ...tally.warnings].map(style.yellow),
+    ...(vetErrors === undefined ? [] : [style.yellow(`But “go test” refuses to run these tests until you fix this:\n${vetErrors}`)]),
   ];
 }
 
@@ -192,6 +195,7 @@ export function buildLabJson(result: LabResult): object {
     skipped: Object.fromEntries(tally.skipped),
     labgob: [...tally.labgob],
     warnings: [...tally.warnings],
+    vetErrors: result.vetErrors ?? null,
     failure: failure === undefined ? null : buildFailureJson(failure),
   };
 }

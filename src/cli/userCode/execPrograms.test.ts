@@ -53,6 +53,25 @@ it.each([
   for (const sentence of sentences) expect([code, said]).toEqual([1, expect.stringContaining(sentence)]);
 });
 
+it.skipIf(process.platform === 'win32')('takes a command that the shell can’t find for invalid input', { timeout: 60_000 }, async () => {
+  expect(await tested('pyhton3 raft.py', ['--stage', 'stand'])).toMatchObject({
+    code: 2,
+    said: expect.stringContaining('pyhton3') as string,
+  });
+  expect((await tested('exit 3', ['--stage', 'stand'])).code).toBe(1);
+});
+
+it('ignores a byte order mark before a reply', { timeout: 60_000 }, async () => {
+  expect((await tested(program('console.log("\\uFEFF{}")'), ['--stage', 'stand', '--runs', folder])).said).toContain('Failed test');
+});
+
+it('refuses a file as the folder for runs before it starts the program', async () => {
+  expect(await tested('unused', ['--runs', import.meta.filename])).toMatchObject({
+    code: 2,
+    said: expect.stringContaining('is a file') as string,
+  });
+});
+
 it('kills a program that gives no answer', { timeout: 60_000 }, async () => {
   const { code, said } = await tested(program('for (;;);'), ['--stage', 'stand'], 200);
   expect([code, said]).toEqual([1, expect.stringContaining('didn’t answer electionTimeout within 0.2 seconds')]);

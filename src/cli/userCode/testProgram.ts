@@ -28,6 +28,9 @@ const LINES_SHOWN = 6;
 /** Replaying this many events takes several seconds. */
 const SLOW_REPLAY_EVENTS = 20_000;
 
+/** The status with which a POSIX shell says that a command isn't executable, or doesn't exist. */
+const COMMAND_NOT_RUN = /^exit code 12[67]$/;
+
 export interface ProgramTestResult {
   readonly exitCode: number;
   /** The trace and the report of the first failed test. Empty if there is none. */
@@ -73,7 +76,8 @@ export async function testExternalRaftProgram(
     else print(`${says}\n`);
     if (!json && lastInput !== null)
       print(`Testing was aborted. The last line that ${lastInput.node} read:\n  ${formatIoLine({ is: 'read', text: lastInput.text })}\n`);
-    return { exitCode: EXIT_CODES.failed, files: [] };
+    const cannotStart = runner === undefined && error.slip.kind === 'exited' && COMMAND_NOT_RUN.test(error.slip.status);
+    return { exitCode: cannotStart ? EXIT_CODES.usage : EXIT_CODES.failed, files: [] };
   } finally {
     programs.end();
   }
