@@ -145,7 +145,7 @@ test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@f
     await expect(page.getByRole('heading', { name: 'What do you want to do?' })).toBeVisible();
   });
 
-  test('a stalled presenter says so once, and Escape keeps the selection', async ({ page }) => {
+  test('a stalled presenter says so once, ignores the key for notes, and Escape keeps the selection', async ({ page }) => {
     const visitor = await Visitor.arrive(page);
     const node = page.getByTestId(`node-${await visitor.playground.elect()}`);
     await node.click();
@@ -156,6 +156,8 @@ test.describe('a dialog or the presenter that can’t be downloaded', { tag: '@f
     const loading = page.getByRole('region', { name: 'Loading…' });
     await expect(loading).toBeVisible();
     await expect.soft(page.getByRole('main')).not.toContainText('Loading…');
+    // As the page's shortcut, this would open a dialog, which would take the Escape.
+    await page.keyboard.press('n');
     await page.keyboard.press('Escape');
     await expect(loading).toBeHidden();
     await visitor.playground.idle();

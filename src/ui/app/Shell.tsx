@@ -121,14 +121,14 @@ function DeferredParts() {
 
 const leavePresenter = (): void => setPresenting(false);
 
-/** Stands in for the presenter while it loads. Escape leaves, as it does once loaded. */
+/** Stands in for the presenter while it loads. Escape leaves, as it does once loaded, and the presenter's other keys do nothing. */
 function LoadingPresenter() {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || uiStore.getState().dialog !== null) return;
-      // Keep the key from the page's shortcuts, which would also clear the selection.
-      event.preventDefault();
-      leavePresenter();
+      if (uiStore.getState().dialog !== null || event.ctrlKey || event.metaKey || event.altKey) return;
+      // Keep these keys from the page's shortcuts, where they have other meanings.
+      if (/^(\w|Arrow\w+|Escape)$/.test(event.key)) event.preventDefault();
+      if (event.key === 'Escape') leavePresenter();
     };
     window.addEventListener('keydown', onKey, { capture: true });
     return () => window.removeEventListener('keydown', onKey, { capture: true });

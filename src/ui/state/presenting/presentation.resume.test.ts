@@ -1,10 +1,10 @@
-// Tests what a presentation keeps when the teacher leaves it and presents again.
+// Tests what a presentation keeps when the teacher leaves it and presents again, or goes back in a lecture.
 
 import { afterEach, expect, it, vi } from 'vitest';
 import { FakeBrowser } from '../../../session/page/fakeBrowser.testkit.ts';
 import { createPlaygroundPage } from '../../../session/page/playgroundPage.ts';
-import { openLesson } from '../lessons/lessonNavigation.ts';
-import { beginPresentation, endPresentation, openLectureByLength, presentationStore } from './presentation.ts';
+import { isLessonSummaryShown, openLesson } from '../lessons/lessonNavigation.ts';
+import { beginPresentation, endPresentation, openLectureByLength, performPresenterAction, presentationStore } from './presentation.ts';
 
 const MINUTE_MS = 60_000;
 afterEach(() => {
@@ -58,4 +58,13 @@ it('starts anew when a lecture is chosen again', async () => {
   const { page, presentAt } = await interruptLecture();
   await openLectureByLength(page, '50');
   expect(presentAt(45)).toEqual({ firstMinute: 45, plan: 50 });
+});
+
+it('goes back from a lesson’s first slide to the summary of the lecture’s previous lesson', async () => {
+  const { page, presentAt } = await interruptLecture();
+  await openLesson(page, 'cut-in-two', 0);
+  presentAt(45);
+  performPresenterAction(page, 'previous');
+  await expect.poll(() => isLessonSummaryShown('a-write')).toBe(true);
+  expect(page.first.store.getState().story?.lesson?.id).toBe('a-write');
 });

@@ -391,7 +391,17 @@ async function previousInLesson(page: PageController, { lesson, at, step }: Show
   }
   if (step.kind === 'do' && help.includes('solve')) return resetLessonStep(page, lesson, at);
   if (step.kind === 'reveal') return askAgain(page, lesson, at - 1);
-  if (at > 0) await goToLessonStep(page, lesson, at - 1);
+  await (at > 0 ? goToLessonStep(page, lesson, at - 1) : returnToEarlierLesson(page, lesson.id));
+}
+
+/** Shows the summary of the lesson that precedes `id` in the lecture plan, if there is one. */
+async function returnToEarlierLesson(page: PageController, id: string): Promise<void> {
+  const parts = presentationStore.getState().plan?.parts ?? [];
+  const earlier = findLesson(parts[parts.findIndex(({ lesson }) => lesson === id) - 1]?.lesson ?? '');
+  if (earlier === null) return;
+  const last = earlier.steps.length - 1;
+  await goToLessonStep(page, earlier, last);
+  await goToNextLessonStep(page, earlier, last, false);
 }
 
 async function askAgain(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
