@@ -68,3 +68,18 @@ it('goes back from a lesson’s first slide to the summary of the lecture’s pr
   await expect.poll(() => isLessonSummaryShown('a-write')).toBe(true);
   expect(page.first.store.getState().story?.lesson?.id).toBe('a-write');
 });
+
+it('goes back from a summary to the task’s solution, and then to the task', async () => {
+  const { page, presentAt } = await interruptLecture();
+  await openLesson(page, 'first-election', 4);
+  presentAt(45);
+  const leaders = () => page.first.store.getState().frame.nodes.flatMap(({ id, role }) => (role === 'leader' ? id : []));
+  performPresenterAction(page, 'next');
+  await expect.poll(leaders).toEqual(['S4']);
+  performPresenterAction(page, 'next');
+  await expect.poll(() => isLessonSummaryShown('first-election')).toBe(true);
+  performPresenterAction(page, 'previous');
+  await expect.poll(() => [isLessonSummaryShown('first-election'), page.store.getState().pending, leaders()]).toEqual([false, 0, ['S4']]);
+  performPresenterAction(page, 'previous');
+  await expect.poll(leaders).toEqual([]);
+});

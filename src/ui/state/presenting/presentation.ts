@@ -383,7 +383,7 @@ async function nextInLesson(page: PageController, shown: ShownStep): Promise<voi
 
 async function previousInLesson(page: PageController, { lesson, at, step }: ShownStep): Promise<void> {
   const { isRevealed, help } = lessonAttemptOf(lesson.id, at);
-  if (isLessonSummaryShown(lesson.id)) return goToLessonStep(page, lesson, at);
+  if (isLessonSummaryShown(lesson.id)) return returnToStep(page, lesson, at);
   if (step.kind === 'predict' && isRevealed) return askAgain(page, lesson, at);
   if (step.kind === 'predict' && step.words !== '' && presentationStore.getState().asked === pollKeyOf(lesson.id, at)) {
     presentationStore.setState({ asked: null });
@@ -391,7 +391,16 @@ async function previousInLesson(page: PageController, { lesson, at, step }: Show
   }
   if (step.kind === 'do' && help.includes('solve')) return resetLessonStep(page, lesson, at);
   if (step.kind === 'reveal') return askAgain(page, lesson, at - 1);
-  await (at > 0 ? goToLessonStep(page, lesson, at - 1) : returnToEarlierLesson(page, lesson.id));
+  await (at > 0 ? returnToStep(page, lesson, at - 1) : returnToEarlierLesson(page, lesson.id));
+}
+
+/** Shows a step as the class last saw it, which for a task may be the end of its solution. */
+async function returnToStep(page: PageController, lesson: CourseLesson, at: number): Promise<void> {
+  await goToLessonStep(page, lesson, at);
+  if (!lessonAttemptOf(lesson.id, at).help.includes('solve')) return;
+  await playStepSolution(page, lesson, at);
+  page.pause();
+  page.seekEnd();
 }
 
 /** Shows the summary of the lesson that precedes `id` in the lecture plan, if there is one. */
@@ -400,7 +409,7 @@ async function returnToEarlierLesson(page: PageController, id: string): Promise<
   const earlier = findLesson(parts[parts.findIndex(({ lesson }) => lesson === id) - 1]?.lesson ?? '');
   if (earlier === null) return;
   const last = earlier.steps.length - 1;
-  await goToLessonStep(page, earlier, last);
+  await returnToStep(page, earlier, last);
   await goToNextLessonStep(page, earlier, last, false);
 }
 
