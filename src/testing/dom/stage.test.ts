@@ -207,7 +207,9 @@ it('labels nodes, entries in flight and requests, and leads from the help on sym
   // The write took one round trip, so the last heartbeats left 80 ms ago.
   expect(textsIn(node('S2'), 'text')).toEqual(['S2leader', 'heartbeat in 120 ms', 'term', '1']);
   for (const key of ['a', 'b', 'c']) await cluster.step({ propose: { to: 'S2', set: [key, '1'] } });
-  expect(nameOf(screen.getByTestId('client-S2'))).toBe('Client of S2: 2 earlier, waiting; b = 1, waiting; c = 1, waiting');
+  expect(nameOf(screen.getByTestId('client-S2'))).toBe('Client of S2: y = lime, waiting; a = 1, waiting; b = 1, waiting; c = 1, waiting');
+  await cluster.step({ propose: { to: 'S2', set: ['d', '1'] } });
+  expect(nameOf(screen.getByTestId('client-S2'))).toBe('Client of S2: 2 earlier, waiting; b = 1, waiting; c = 1, waiting; d = 1, waiting');
 
   await user.keyboard('?');
   await clickIn(dialog(), /^More help/);

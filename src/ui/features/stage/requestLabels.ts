@@ -31,7 +31,8 @@ export function requestLabelsWidth(lines: readonly UserSentRequestLabel[]): numb
   return Math.max(MIN_WIDTH, Math.ceil(widest / WIDTH_STEP) * WIDTH_STEP);
 }
 
-const MAX_COMMAND_CHARS = 13;
+/** Enough for `read x (lease)`. */
+const MAX_COMMAND_CHARS = 14;
 /** The most characters to show of a value that was read, since it is only part of the outcome's text. */
 const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;

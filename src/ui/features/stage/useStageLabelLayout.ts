@@ -60,10 +60,11 @@ export function useStageLabelLayout(frame: Frame, geometry: StageGeometry, { lin
     return { notes: placed, ground: { stage, taken: [...before, ...boxes], lines } };
   }, [geometry, autoClients, lines]);
 
+  const maxLabels = geometry.narrow ? 1 : geometry.nodes.length <= 3 ? 4 : 3;
   const labelsByNode = [...findRecentUserRequests(frame)]
     .map(([node, requests]) => ({
       node,
-      lines: buildRequestLabels(requests, geometry.narrow ? 1 : 3, frame.requests[0]?.id === 1, words),
+      lines: buildRequestLabels(requests, maxLabels, frame.requests[0]?.id === 1, words),
     }))
     .sort((x, y) => (x.lines[0]?.id ?? 0) - (y.lines[0]?.id ?? 0));
   const key = JSON.stringify(labelsByNode.map((each) => [each.node, requestLabelsWidth(each.lines), each.lines.length]));
