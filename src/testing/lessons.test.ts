@@ -7,7 +7,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { bugNames } from '../bugs/registry.ts';
 import { challengeLessons, courseLessons, findTheBugLessons } from '../scenarios/course.ts';
 import type { Scenario } from '../scenarios/decodedScenario.ts';
-import { findLessonStepProblems } from '../cli/reports/lessonProblems.ts';
+import { findLessonRunProblems, findLessonStepProblems } from '../cli/reports/lessonProblems.ts';
 import { correctAnswerOf, findRulesBehindAnswer } from '../session/lessons/lessonAnswers.ts';
 import { conditionHolds } from '../session/lessons/conditions.ts';
 import { simulateLessonActions, simulateLessonSegment } from '../session/lessons/lessonRun.ts';
@@ -42,6 +42,10 @@ describe.each(
     (lesson) => [`${lesson.number} ${lesson.name}`, lesson] as const,
   ),
 )('%s', (_name, { id, steps }) => {
+  it('has runs in which every step works', () => {
+    expect(findLessonRunProblems(steps)).toEqual([]);
+  });
+
   it.each(steps.map((step, i) => [i + 1, step.kind, step] as const))('step %d (%s)', (_number, _kind, step) => {
     expect(findLessonStepProblems(step)).toEqual([]);
     if (step.kind === 'reveal') expect(() => findRulesBehindAnswer(step)).not.toThrow();

@@ -9,9 +9,9 @@ import { fuzzCommand } from './fuzz.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-async function fuzz(line: string): Promise<string> {
+async function fuzz(line: string, exitCode = 0): Promise<string> {
   let printed = '';
-  expect(await runWith(fuzzCommand, line.split(' '), { print: (text) => (printed += text) })).toBe(0);
+  expect(await runWith(fuzzCommand, line.split(' '), { print: (text) => (printed += text) })).toBe(exitCode);
   return printed;
 }
 
@@ -40,6 +40,19 @@ it('--schedules compares each run with its schedule and that many causal cones',
   const compare = vi.spyOn(schedules, 'fuzzExportAndReplay').mockReturnValue({ ...passed, arm: 'broad', finding: null });
   await fuzz('--seed 3 --events 9 --schedules 4');
   expect(compare.mock.calls).toMatchObject([[3, { events: 9 }, 4]]);
+});
+
+it('says that --schedules doesn’t count the violations that --bug causes', async () => {
+  vi.spyOn(schedules, 'fuzzExportAndReplay').mockReturnValue({ ...passed, arm: 'broad', finding: null });
+  expect(await fuzz('--seed 3 --schedules 1 --bug half-is-enough')).toContain('Only the schedules were compared');
+  expect(await fuzz('--seed 3 --schedules 1')).not.toContain('Only the schedules');
+});
+
+it('names the seeds that it leaves out after five failures', async () => {
+  const finding = { property: 'A schedule is the same run', detail: 'S1 differs', event: 1, time: 0 };
+  vi.spyOn(schedules, 'fuzzExportAndReplay').mockReturnValue({ ...passed, arm: 'broad', finding });
+  expect(await fuzz('--seeds 1..9 --schedules 1', 1)).toContain('The seeds from 6 on weren’t run');
+  expect(await fuzz('--seeds 1..5 --schedules 1', 1)).not.toContain('Stopped');
 });
 
 it('--zoo searches for the known bugs from that many starting seeds', async () => {

@@ -38,8 +38,7 @@ export const fuzzCommand = defineCommand(
   {
     name: 'fuzz',
     summary: 'Fuzz the built-in Raft with random faults',
-    description:
-      'Every property is checked after every event. The default is --seeds 1..200. With one seed, a counterexample is reduced and printed. To fuzz your code, use hunt.',
+    description: `Every property is checked after every event. The default is --seeds 1..200. It stops after ${MAX_FAILURES} failures. With one seed, a counterexample is reduced and printed. To fuzz your code, use hunt.`,
     usage: ['[OPTIONS]'],
     maxOperands: 0,
     options: FUZZ_OPTIONS,
@@ -72,7 +71,10 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
   const counts = settings.counts ? new OccurrenceCounts() : null;
   const totals = (): string => tally.summary((terminal.now() - startedAt) / 1000);
   for (const seed of seedsIn(settings)) {
-    if (tally.failures >= MAX_FAILURES) break;
+    if (tally.failures >= MAX_FAILURES) {
+      terminal.print(`\nStopped after ${MAX_FAILURES} failures. The seeds from ${seed} on weren’t run.\n`);
+      break;
+    }
     const arm = settings.arm ?? (bugs.length === 0 ? ARM_BY_REMAINDER[seed % 16] : null) ?? null;
     const options = { bugs, events, arm, breakAssumptions, ...(counts && { watch: counts.watch }) };
     const result = cones === null ? fuzzOneSeed(seed, options) : fuzzExportAndReplay(seed, options, cones);
@@ -80,6 +82,8 @@ function fuzzSeeds(settings: FuzzSettings, terminal: Terminal): number {
     reportFailure(result, settings, terminal);
     terminal.progress(`seed ${seed}: ${totals()}`, LOG_PROGRESS_MS);
   }
+  if (cones !== null && bugs.length > 0)
+    terminal.print('Only the schedules were compared. With --bug, a violated property isn’t counted as a failure.\n');
   if (counts !== null) terminal.print(counts.format());
   const { green, red, yellow } = terminal.style;
   terminal.print(`${(tally.exitCode === EXIT_CODES.ok ? green : tally.exitCode === EXIT_CODES.failed ? red : yellow)(totals())}\n`);

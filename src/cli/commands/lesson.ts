@@ -6,7 +6,7 @@ import { decodeJsonFile } from '../io/files.ts';
 import { joinLines } from '../io/terminal.ts';
 import { defineCommand, EXIT_CODES } from '../parser/command.ts';
 import { ArgumentError } from '../parser/usageError.ts';
-import { findLessonStepProblems } from '../reports/lessonProblems.ts';
+import { findLessonRunProblems, findLessonStepProblems } from '../reports/lessonProblems.ts';
 import { formatLessonLines } from '../reports/lessonReport.ts';
 import { formatBundledList } from '../reports/listReport.ts';
 
@@ -14,13 +14,13 @@ export const printLessonCommand = defineCommand(
   {
     name: 'lesson',
     summary: 'Print a lesson with its events and answers',
-    description: 'It is meant for teachers and for the authors of lessons.',
+    description: 'It is meant for teachers and for the authors of lessons. src/scenarios/lessons/README.md describes the format.',
     usage: ['FILE | NAME', '--list'],
     operands: { FILE: 'A lesson file; - is standard input', NAME: 'A bundled lesson or challenge' },
     maxOperands: 1,
     options: { list: { help: 'List the bundled lessons and challenges' }, json: { help: 'With --list: print JSON' } },
     examples: [['first-election', 'Print the lesson on the first election']],
-    exitCodes: '0: no problem was found. 1: a question or a task doesn’t work as written. 2: invalid input.',
+    exitCodes: '0: no problem was found. 1: a run, a question or a task doesn’t work as written. 2: invalid input.',
   },
   async ({ options, operands: [file] }, terminal) => {
     if (options.list) {
@@ -32,7 +32,10 @@ export const printLessonCommand = defineCommand(
     const source = await readFileOrExample(file, 'lesson', bundledLessons);
     const lesson = typeof source === 'string' ? readLesson(decodeJsonFile(file, () => parseJson(source))) : source;
     terminal.print(joinLines(formatLessonLines(lesson, terminal.isInteractive)));
-    const problems = lesson.steps.flatMap((step, i) => findLessonStepProblems(step).map((problem) => `Step ${i + 1}: ${problem}`));
+    const problems = [
+      ...findLessonRunProblems(lesson.steps),
+      ...lesson.steps.flatMap((step, i) => findLessonStepProblems(step).map((problem) => `Step ${i + 1}: ${problem}`)),
+    ];
     for (const problem of problems) terminal.printError(problem);
     return problems.length === 0 ? EXIT_CODES.ok : EXIT_CODES.failed;
   },

@@ -36,6 +36,9 @@ import {
 } from './lessonDocument.ts';
 import { readLessonCondition, readEventPattern, readNodeStatePattern, readConstantOrMeasurement } from './readCondition.ts';
 
+/** A step's run is simulated in one go, which blocks the page. */
+const LESSON_TIME = { low: 0, high: 600_000 };
+
 // The four kinds of question in a `predict` step: multiple choice, picking a node, entering numbers, and drawing a log.
 
 const QUESTION_KEYS = ['options', 'node', 'reasons', 'numbers', 'draw', 'slips', 'right', 'otherwise'] as const;
@@ -90,7 +93,7 @@ function readReasons(input: JsonValueWithPath, ids: readonly NodeId[]): Readonly
 function readNumberToPredict(input: JsonValueWithPath, runs: ReadonlyMap<string, Scenario>, run: Scenario): NumberToPredict {
   const fields = readObjectFields(input, ['label', 'value', 'run', 'at', 'until'], 'a number that is asked for (an object)');
   const other = fields.has('run') ? readRun(fields.at('run'), runs, run) : null;
-  const time = (key: string): number => readNumber(fields.at(key), 'a virtual time', NUMBER);
+  const time = (key: string): number => readNumber(fields.at(key), 'a virtual time', LESSON_TIME);
   return {
     label: readNonBlankText(fields.at('label'), 'a label', LABEL_MAX),
     value: readConstantOrMeasurement(fields.at('value'), idsOf(other ?? run)),
@@ -135,7 +138,6 @@ const TITLE_WORDS = 16;
 export const MAX_QUESTION_WORDS = 22;
 const RULE_WORDS = 30;
 const GOAL_WORDS = 14;
-const MS = { low: 0, high: MAX_SCENARIO_NUMERIC_VALUE };
 
 function readAfter(fields: JsonObjectWithPath): string | null {
   return readOptional<string | null>(fields.at('after'), null, (text) =>
@@ -195,12 +197,12 @@ export function readLessonStep(input: JsonValueWithPath, runs: ReadonlyMap<strin
  */
 function readStartTime(input: JsonValueWithPath, kind: LessonStep['kind'], before: LessonStep | null): number {
   const fallback = before === null ? 0 : kind === 'reveal' || !('until' in before) ? before.at : before.until;
-  return readOptional(input, fallback, (at) => readNumber(at, 'a virtual time', MS));
+  return readOptional(input, fallback, (at) => readNumber(at, 'a virtual time', LESSON_TIME));
 }
 
 function readPlayback(fields: JsonObjectWithPath, at: number, fallback: number | null): Pick<PlaybackLessonStep, 'until' | 'speed'> {
   const input = fields.at('until');
-  const until = input.value === undefined && fallback !== null ? fallback : readNumber(input, 'a virtual time', MS);
+  const until = input.value === undefined && fallback !== null ? fallback : readNumber(input, 'a virtual time', LESSON_TIME);
   if (until < at) throwUnexpectedValue(input, `a time not before ${at}, where the step begins`);
   const speed = readOptional<number | null>(fields.at('speed'), null, (given) =>
     readNumber(given, 'virtual seconds a second', PLAYBACK_SPEED_RANGE),
