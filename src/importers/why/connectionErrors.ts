@@ -92,3 +92,15 @@ export function followsReconnection(evidence: EvidenceIndex, { by, peer, at }: L
   if (evidence.parts.profile.product !== 'etcd' || !evidence.parts.unfiltered.has(by)) return false;
   return evidence.find('linkUp', at - STALE_ERROR_MS, at, by).some((line) => line.peer === peer);
 }
+
+/**
+ * Returns whether a line has a refusal that etcd's prober has been repeating since the peer restarted. If the peer freezes then, no probe ends
+ * that could replace the error. A peer that had ended again would have closed its connections.
+ */
+export function repeatsOldRefusal(evidence: EvidenceIndex, { by, peer, at, error }: LossEvidenceLine): boolean {
+  if (evidence.parts.profile.product !== 'etcd' || error !== 'refused') return false;
+  const connected = evidence.find('linkUp', at - REPEAT_MS, at, by).findLast((line) => line.peer === peer);
+  if (connected === undefined) return false;
+  const errors = evidence.find('link', connected.at, at, by).filter((line) => line.peer === peer);
+  return errors[0]?.error === 'refused' && errors[0].at - connected.at < STALE_ERROR_MS && errors.every((line) => line.error !== 'closed');
+}

@@ -211,6 +211,7 @@ class TenureBuilder {
   #isSameTenure(last: LeaderTenure, term: number | undefined, item: LossEvidenceLine): boolean {
     if (!this.#sinceRecreation.has(last)) return false;
     if (term !== undefined && last.term !== undefined) return term === last.term || (term < last.term && item.kind !== 'won');
+    if (term !== undefined && this.#wasSucceededBefore(last, term)) return false;
     if (item.kind === 'won')
       return last.proof.by === item.by
         ? last.end === undefined && last === this.all.at(-1) && last.missedBy.size === 0
@@ -219,6 +220,12 @@ class TenureBuilder {
     if (this.#evidence.find('votes', last.proof.at, item.at, item.by).some((vote) => vote.term === term && vote.peer === last.leader))
       return false;
     return this.#logCovers(last.leader, item.at) || (last === this.all.at(-1) && last.end === undefined);
+  }
+
+  /** Returns whether a tenure whose term isn't logged was lost, and had a successor in a term before `term`. */
+  #wasSucceededBefore(tenure: LeaderTenure, term: number): boolean {
+    const isLost = tenure.end !== undefined || tenure.missedBy.size > 0;
+    return isLost && this.all.slice(this.all.lastIndexOf(tenure) + 1).some((later) => (later.term ?? Infinity) < term);
   }
 
   #logCovers(member: string, time: LogTimeMs): boolean {

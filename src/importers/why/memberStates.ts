@@ -16,6 +16,7 @@ import {
   isWriterCutOff,
   ORDER_MS,
   REPEAT_MS,
+  repeatsOldRefusal,
   STALE_ERROR_MS,
   staysClosed,
 } from './connectionErrors.ts';
@@ -324,6 +325,7 @@ class MemberStateTracker {
     const { absence } = member;
     if (isRefused && (absence?.closed.length ?? 0) === 0 && item.at - member.startedAt < STALE_ERROR_MS) return;
     if (isRefused && absence === undefined && followsReconnection(this.#evidence, item)) return;
+    if ((absence === undefined || !isDown(absence)) && repeatsOldRefusal(this.#evidence, item)) return;
     // A member that is back closes the connections that timed out meanwhile.
     if (!isRefused && this.#isEffectOfHanging(member, item)) return;
     if (absence !== undefined && absence.declared === undefined && !isDown(absence)) {

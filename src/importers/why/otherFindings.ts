@@ -1,5 +1,5 @@
 /** Finds what is worth reporting in logs that show no lost leader: the longest heartbeat delays, and other problems. */
-import { isErrorOnReturn } from './connectionErrors.ts';
+import { isErrorOnReturn, repeatsOldRefusal } from './connectionErrors.ts';
 import { loggedActivityStartTime, type EvidenceIndex, type LossEvidenceLine, buildLeaderLossStatement } from './evidenceIndex.ts';
 import { isAboutElections, type LeaderChange, type LeaderLossStatement } from './leaderReport.ts';
 import { stopStatements } from './explicitCauses.ts';
@@ -84,7 +84,7 @@ export function findGeneralHealthProblems(
   const later = (kind: LossEvidenceLine['kind']): LossEvidenceLine[] => evidence.all(kind).filter(({ at }) => at > since);
   const links = later('link')
     .filter(({ peer, error }) => peer !== undefined && error !== 'removed' && error !== 'certificate')
-    .filter((link) => !isErrorOnReturn(states, link));
+    .filter((link) => !isErrorOnReturn(states, link) && !repeatsOldRefusal(evidence, link));
   const failed = (error: LossEvidenceLine['error']): LossEvidenceLine[] => evidence.all('link').filter((link) => link.error === error);
   const removed = later('removed').filter(
     ({ by, at, peer }) => peer === undefined || evidence.find('start', at - REPLAY_MS, at, by).length === 0,

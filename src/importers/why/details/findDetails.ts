@@ -4,7 +4,7 @@
  */
 import { memoizeByText } from '../../../base/memoizeByText.ts';
 import type { LineRef } from '../../references.ts';
-import { isErrorOnReturn } from '../connectionErrors.ts';
+import { isErrorOnReturn, repeatsOldRefusal } from '../connectionErrors.ts';
 import type { ConnectionError, LeaderLossEvidenceKind } from '../evidence.ts';
 import { buildLeaderLossStatement, type EvidenceIndex, type LossEvidenceLine } from '../evidenceIndex.ts';
 import {
@@ -63,7 +63,7 @@ export function findDetails(index: EvidenceIndex, report: LeaderChangeReport, te
         (line) =>
           !hadRecovered(index, report, line) &&
           !hadJoinedSince(lines, line, period.at) &&
-          !line.evidence.some((item) => isErrorOnReturn(states, item)),
+          !line.evidence.some((item) => isErrorOnReturn(states, item) || repeatsOldRefusal(index, item)),
       ),
       ({ peer }) => peer,
       MAX_PEERS,
