@@ -274,7 +274,7 @@ class TenureBuilder {
     const before = last?.missedBy.get(item.by);
     const isRepeated = before !== undefined && this.#misledBy.get(item.by) === last;
     this.#misledBy.delete(item.by);
-    if (isRepeated) return;
+    if (isRepeated || (last === undefined && this.#isFromBeforeKnownChanges(item))) return;
     // A hashicorp/raft follower names a leader only when it loses it, so a second such line means a new tenure.
     const isOnlyMention = this.#evidence.parts.profile.followerNamesLeader === 'whenLost';
     const isAgain = isOnlyMention && before?.kind === 'missed' && !this.#logCovers(leader, before.at);
@@ -283,6 +283,12 @@ class TenureBuilder {
     if (last === undefined || isAgain || isBack) last = this.#addTenure(leader, undefined, item);
     if (leader === item.by) last.end ??= item;
     else if (!last.missedBy.has(item.by) || isOnlyMention) last.missedBy.set(item.by, item);
+  }
+
+  /** A member that wakes up reports losing a leader that was replaced long ago, perhaps before the logs begin. */
+  #isFromBeforeKnownChanges({ by, at, peer }: LossEvidenceLine): boolean {
+    const next = this.#evidence.firstFrom('follows', at, by);
+    return this.all.length > 1 && next?.peer !== peer && (next?.term ?? Infinity) <= (this.all.at(-1)?.term ?? 0);
   }
 
   /** Treats a timeout as the loss of the current leader. raft-rs and most other formats don't log which leader a member lost. */

@@ -4,11 +4,14 @@ import { assertDefined } from '../../base/assert.ts';
 import { lostLeaderWords as words } from '../../i18n/en/lostLeader.ts';
 import { importNamedTexts, loadExcerpts } from '../read.testkit.ts';
 
-/** @param until the time of day before which lines are read */
-function explain(name: string, until = '24') {
-  const files = assertDefined(loadExcerpts('etcdShortTimeout.txt').get(name), name);
-  const isEarlier = (line: string): boolean => (/ (\d\d:\d\d:\d\d)/.exec(line)?.[1] ?? '') < until;
-  const trace = importNamedTexts(files.map(([file, text]) => [file, `${text.split('\n').filter(isEarlier).join('\n')}\n`]));
+/** Explains the lines from the time of day `from`, and before `until`. */
+function explain(name: string, { from = '', until = '24', collection = 'etcdShortTimeout.txt' } = {}) {
+  const files = assertDefined(loadExcerpts(collection).get(name), name);
+  const isInRange = (line: string): boolean => {
+    const time = /[ T](\d\d:\d\d:\d\d)/.exec(line)?.[1] ?? '';
+    return time >= from && time < until;
+  };
+  const trace = importNamedTexts(files.map(([file, text]) => [file, `${text.split('\n').filter(isInRange).join('\n')}\n`]));
   return assertDefined(trace.why[0], 'a report');
 }
 
@@ -21,13 +24,19 @@ it('tells a leader’s second tenure from its first, whose term isn’t logged',
 });
 
 it('doesn’t report the refusals that etcd’s prober repeats after a restart', () => {
-  expect(words.headline(explain('tailOfRunningCluster', '11:00:50'))).not.toContain('refused');
+  expect(words.headline(explain('tailOfRunningCluster', { until: '11:00:50' }))).not.toContain('refused');
   expect(words.headline(explain('tailOfRunningCluster'))).not.toContain('connection refused');
 });
 
 // n1 was restarted at 11:01:09. Both followers, n1 and n3, were frozen at 11:01:12.
 it('doesn’t take a member for down that froze while the prober was repeating a refusal', () => {
-  const statesOfN1 = explain('frozenAfterRestart', '11:01:20').memberStates.filter(({ member }) => member === 'n1');
+  const statesOfN1 = explain('frozenAfterRestart', { until: '11:01:20' }).memberStates.filter(({ member }) => member === 'n1');
   expect(statesOfN1.at(-1)?.state).not.toBe('down');
   expect(explain('frozenAfterRestart').changes.at(-1)).toMatchObject({ cause: 'stalled', who: ['n1', 'n3'] });
+});
+
+// n1 was frozen, n2 handed over to n3 at 00:44:33, and n3 was elected again once n2 was back. n1 woke up last.
+it('makes no new leader of the one that a waking member reports losing', () => {
+  const { changes } = explain('freeze-follower-then-stop-leader', { from: '00:44:34', collection: 'etcdFaultPairs.txt' });
+  expect(changes).toMatchObject([{ from: 'n3', to: 'n3' }]);
 });
