@@ -37,6 +37,11 @@ it('blames the disk write or the stall, whichever silences the leader for longer
   expect(text(1000, 'Consul')).not.toContain('disk');
 });
 
+it('doesn’t round the tolerated stall to below the one that the advised timeout outlasts', () => {
+  const text = adviceFor('election-timeout', { stallMs: 39_500 }, 'etcd', ({ timeoutMs }) => ({ ms: Number(timeoutMs) }));
+  expect(text).toContain('a stall of more than 39.5 s');
+});
+
 it.each([200, 120])('counts the %i trials that elected no leader', (never) => {
   const failingAt =
     (timeout: string): Outcome =>

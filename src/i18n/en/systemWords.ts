@@ -35,11 +35,11 @@ export function describeMaxElectionTimeout(system: ModelledRaftSystem | null): s
     : `${system} allows at most ${max}.`;
 }
 
-/** Formats the longest stall that the election timeout tolerates. The value is rounded down, so that it never promises too much. */
+/** Formats the longest stall that the election timeout tolerates. The value is rounded down, but not below the user's own stall. */
 export function formatToleratedStall(settings: ExperimentSettings): string {
   const outlastedMs = maxToleratedStallMs(settings);
   const unit = 10 ** Math.floor(Math.log10(Math.max(10, outlastedMs)) - 1);
-  return formatMeasuredTime(unit * Math.floor(outlastedMs / unit));
+  return formatMeasuredTime(Math.max(unit * Math.floor(outlastedMs / unit), settings.stallMs <= outlastedMs ? settings.stallMs : 0));
 }
 
 /**
