@@ -74,11 +74,14 @@ function mayBeOrdinaryElection(finding: LiveFinding): boolean {
 function leaderFindings(report: LeaderChangeReport): KeyedFinding[] {
   const { cluster, firstLeader, changes } = report;
   const occurrences = new Map<string, number>();
+  // A leader that goes on in its term after an outage can be lost again in that term.
+  let resumptions = 0;
   // A change is identified by its term, because late lines can still move its time and rename its nodes.
   const keyed = changes.map((change, i): KeyedFinding => {
     const { from, to, term, until, cause, certain, delay } = change;
     const previous = changes[i - 1] ?? firstLeader;
-    const name = to === null ? `after ${previous?.term ?? previous?.at}` : `${term ?? until}`;
+    const name = to === null ? `after ${previous?.term ?? previous?.at} ${resumptions}` : `${term ?? until}`;
+    resumptions = term !== null && term === previous?.term ? resumptions + 1 : 0;
     occurrences.set(name, (occurrences.get(name) ?? 0) + 1);
     return {
       finding: { kind: 'change', report, change },
