@@ -91,6 +91,7 @@ test('the editor annotates an event’s executed lines, with keyboard and screen
   await playground.idle();
   await expect(desk.diagnostic).toHaveCount(0);
   await page.keyboard.press('Escape');
+  expect(await page.locator('[data-editor]:focus').evaluate((editor) => getComputedStyle(editor, '::after').borderTopStyle)).toBe('solid');
   await page.keyboard.press('Tab');
   await expect(page.locator('[data-editor]:focus-within')).toHaveCount(0);
   // Tab has focused the request form, which would capture the W shortcut.
