@@ -39,7 +39,8 @@ export function describeMaxElectionTimeout(system: ModelledRaftSystem | null): s
 export function formatToleratedStall(settings: ExperimentSettings): string {
   const outlastedMs = maxToleratedStallMs(settings);
   const unit = 10 ** Math.floor(Math.log10(Math.max(10, outlastedMs)) - 1);
-  return formatMeasuredTime(Math.max(unit * Math.floor(outlastedMs / unit), settings.stallMs <= outlastedMs ? settings.stallMs : 0));
+  const [, stallMs] = resolveClusterTiming(settings).stall;
+  return formatMeasuredTime(Math.max(unit * Math.floor(outlastedMs / unit), stallMs <= outlastedMs ? stallMs : 0));
 }
 
 /**

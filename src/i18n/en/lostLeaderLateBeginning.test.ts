@@ -1,8 +1,8 @@
 /** Checks faults that follow each other within seconds, in logs that begin while the cluster is running. */
 import { expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
-import { lostLeaderWords as words } from '../../i18n/en/lostLeader.ts';
-import { importNamedTexts, loadExcerpts } from '../read.testkit.ts';
+import { lostLeaderWords as words } from './lostLeader.ts';
+import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
 
 /** Explains the lines from the time of day `from`, and before `until`. */
 function explain(name: string, { from = '', until = '24', collection = 'etcdShortTimeout.txt' } = {}) {
