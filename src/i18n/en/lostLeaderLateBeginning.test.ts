@@ -1,5 +1,5 @@
 /** Checks faults that follow each other within seconds, in logs that begin while the cluster is running. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { assertDefined } from '../../base/assert.ts';
 import { lostLeaderWords as words } from './lostLeader.ts';
 import { importNamedTexts, loadExcerpts } from '../../importers/read.testkit.ts';
@@ -39,4 +39,38 @@ it('doesn’t take a member for down that froze while the prober was repeating a
 it('makes no new leader of the one that a waking member reports losing', () => {
   const { changes } = explain('freeze-follower-then-stop-leader', { from: '00:44:34', collection: 'etcdFaultPairs.txt' });
   expect(changes).toMatchObject([{ from: 'n3', to: 'n3' }]);
+});
+
+describe('a frozen leader that wakes up', () => {
+  const changesOf = (name: string) => explain(name, { collection: 'wokenLeaders.txt' }).changes;
+
+  // n3 had replaced n2 just before the first line. n3 was killed 15 s later, and n2 won 7 s after that.
+  it('isn’t the successor of the leader that it goes on to follow', () => {
+    expect(changesOf('consulStepsDown')).toMatchObject([
+      { from: 'n2', to: 'n3' },
+      { from: 'n3', to: 'n2', cause: 'ended' },
+    ]);
+  });
+
+  // n3 was frozen for 20 s. n1 replaced it, and was lost too before n3 woke up.
+  it('isn’t the successor of a leader that won during its freeze', () => {
+    expect(changesOf('etcdLateHeartbeat')).toMatchObject([
+      { from: 'n3', to: 'n1' },
+      { from: 'n1', to: 'n2' },
+    ]);
+  });
+
+  // n2 was frozen for 19 s, and was replaced within 1.4 s.
+  it('doesn’t date the election by its own late vote', () => {
+    expect(changesOf('etcdLateVote')[0]?.withoutLeaderMs?.[0]).toBeLessThan(1400);
+  });
+
+  it('wasn’t told to stop, although it closes its connections', () => {
+    expect(changesOf('etcdClosesConnections')[0]).toMatchObject({ from: 'n1', cause: 'stalled' });
+  });
+
+  // n2 was frozen at 11:13:38.9, woke at 11:13:51.5 and was killed 2 s later. n1 won at 11:14:03.2.
+  it('may have been lost long before its last line', () => {
+    expect(changesOf('vaultKilledLater').at(-1)?.withoutLeaderMs?.[1]).toBeGreaterThan(24_300);
+  });
 });

@@ -150,7 +150,9 @@ export const diagnoseLeadershipTransfer: LeaderLossCauseDetector = (context) => 
     next !== undefined &&
     (closed[0]?.at ?? 0) >= next.proof.at &&
     connectionErrorsToMember(context, leader, 'closed')[0] === closed[0] &&
-    evidence.find('timerFired', context.from, context.until).length === 0;
+    evidence.find('timerFired', context.from, context.until).length === 0 &&
+    // A leader that wakes up also hears of its successor and closes its old connections at once.
+    evidence.find('lateHeartbeat', noticed.at - timeout, context.until + timeout, leader).every(({ ms = 0 }) => ms < timeout);
   if (closed.length > 0 && isAbsent && (lines.length > 0 || isSudden))
     return { cause: 'stopped', certain: false, rivals: ['moved'], who, went: [...went, ...buildLeaderLossStatement('closed', closed)] };
   if (lines.length === 0) return undefined;

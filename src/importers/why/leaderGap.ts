@@ -18,7 +18,7 @@ import { isElectionLogged, type LeaderTenure } from './leaderTenures.ts';
 import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime } from './lossEvidence.ts';
 import type { LeaderLossFacts } from './explicitCauses.ts';
 import { dateProgramLoss, firstUnloggedElection } from './programCauses.ts';
-import { isNotRunning } from './stateIndex.ts';
+import { isNotRunning, WAKING_MS } from './stateIndex.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
 export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'mayBeLonger' | 'leaderlessUntil' | 'leaderless'>;
@@ -288,15 +288,16 @@ function lossTimeRange(context: LeaderLossFacts, diagnosis: LossDiagnosis): [num
   if (held !== undefined) return [held.at, Math.min(noticed.latest, held.at + 100 + slack)];
   // A silence may be dated by when the others noticed it, but its first cited line is always the last one before it.
   const lastLine = findStatement('logStops', 'silent')?.lines[0];
-  const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, isOfLeader ? (lastLine?.at ?? -Infinity) : -Infinity);
+  // A leader whose log ends only after the loss was noticed may have been frozen before.
+  const lastAlive = isOfLeader && lastLine !== undefined && lastLine.at <= noticed.latest ? lastLine.at : -Infinity;
+  const alive = Math.max(old?.proof.kind === 'won' ? old.proof.at : -Infinity, lastAlive);
   // In a sparse log, the leader's last line may be from after it was cut off.
   if (noticed.kind === 'start' && profile.logsSparsely === true) return undefined;
   // A leader that was down or frozen doesn't know for how long.
   if (noticed.kind === 'start' || (cause === 'stalled' && isOfLeader && missed.length === 0 && lastLine !== undefined))
     return lastLine && [Math.min(lastLine.at, noticed.at), noticed.latest];
   if (profile === UNKNOWN_SYSTEM) return isNoticedAfterSkippedTerms(context) ? undefined : [noticed.at, noticed.latest];
-  if (!isLossNoticedPromptly(context))
-    return isOfLeader && lastLine !== undefined ? [Math.min(alive, noticed.at), noticed.latest] : undefined;
+  if (!isLossNoticedPromptly(context)) return lastAlive > -Infinity ? [Math.min(alive, noticed.at), noticed.latest] : undefined;
   const earliest = Math.min(noticed.at, Math.max(alive, noticed.at - maxNoticeDelay(context)));
   return [earliest, Math.max(earliest, latestLoss(context, diagnosis))];
 }
@@ -340,7 +341,12 @@ function notYetElectedUntil(context: LeaderLossFacts): number {
   if (next === undefined) return until;
   if (next.isResumed === true) return Math.min(until, states.freezeBetween(next.leader, noticed.at, until)?.until ?? -Infinity);
   if (next.proof.kind === 'won') return next.proof.at;
-  return findVotesForLeader(evidence, next, noticed.at)[0]?.at ?? -Infinity;
+  return findVotesForLeader(evidence, next, noticed.at).find((vote) => !isCastOnWaking(evidence, vote))?.at ?? -Infinity;
+}
+
+/** A leader that wakes from a freeze grants the votes that were requested meanwhile, long after those elections have ended. */
+function isCastOnWaking(evidence: EvidenceIndex, { by, at, latest }: LossEvidenceLine): boolean {
+  return evidence.find('lateHeartbeat', at - WAKING_MS, latest + WAKING_MS, by).some(({ ms = 0 }) => ms > 2 * evidence.electionTimeout.ms);
 }
 
 /** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */

@@ -9,6 +9,7 @@ import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
 import { UNKNOWN_WRITER } from './leaderReport.ts';
+import { isReplacedWhileFrozen } from './replacedLeaders.ts';
 import { isStaleHeartbeat } from './staleHeartbeats.ts';
 import type { MemberStateIndex } from './stateIndex.ts';
 
@@ -344,9 +345,11 @@ class TenureBuilder {
     const isOfPast =
       isByItsEnd &&
       this.all.length === 1 &&
-      last?.end === undefined &&
-      last?.missedBy.size === 0 &&
-      (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true));
+      last !== undefined &&
+      (isReplacedWhileFrozen(this.#evidence, proof, last) ||
+        (last.end === undefined &&
+          last.missedBy.size === 0 &&
+          (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true))));
     const isEarlier =
       last !== undefined &&
       (term ?? Infinity) < (last.term ?? 0) &&
