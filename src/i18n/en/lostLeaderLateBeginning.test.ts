@@ -60,6 +60,16 @@ describe('a frozen leader that wakes up', () => {
     ]);
   });
 
+  // n3 was frozen, and n1 had replaced it before the first line. n2 then replaced n1.
+  it('isn’t the successor of that leader either if it first hears of a later term', () => {
+    expect(changesOf('vaultSeesLaterTerm').map(({ to }) => to)).not.toContain('n3');
+  });
+
+  // The outage had lasted 7 s when the frozen members woke up.
+  it('may have been lost before the logs begin', () => {
+    expect(changesOf('consulBeginsInFreeze').at(-1)).toMatchObject({ mayBeLonger: true });
+  });
+
   // n2 was frozen for 19 s, and was replaced within 1.4 s.
   it('doesn’t date the election by its own late vote', () => {
     expect(changesOf('etcdLateVote')[0]?.withoutLeaderMs?.[0]).toBeLessThan(1400);

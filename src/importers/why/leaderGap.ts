@@ -88,7 +88,8 @@ function mayHideFreeze(context: LeaderLossFacts, { cause, certain, went }: LossD
   if (went.some(({ kind, at }) => (kind === 'lateHeartbeat' || kind === 'silent') && at >= since)) return false;
   // A range that reaches back to the old leader's election is complete, unless a member read of that election only on waking.
   if (isElectionLogged(old) && since <= old.proof.at && noticed.at - since > 3 * context.timeout) return false;
-  return isAnyLogMissing(evidence);
+  // Logs that begin during a freeze have no line of that member from before it woke.
+  return isAnyLogMissing(evidence) || evidence.lineBefore(noticed.by, noticed.at - WAKING_MS) === undefined;
 }
 
 /** A leader needs an election timeout to lose its office and campaign again. A member that hears of both at once reads old messages. */

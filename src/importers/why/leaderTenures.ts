@@ -9,7 +9,7 @@ import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
 import { UNKNOWN_WRITER } from './leaderReport.ts';
-import { isReplacedWhileFrozen } from './replacedLeaders.ts';
+import { findSuccessorOfWokenLeader } from './replacedLeaders.ts';
 import { isStaleHeartbeat } from './staleHeartbeats.ts';
 import type { MemberStateIndex } from './stateIndex.ts';
 
@@ -345,16 +345,17 @@ class TenureBuilder {
     const isOfPast =
       isByItsEnd &&
       this.all.length === 1 &&
-      last !== undefined &&
-      (isReplacedWhileFrozen(this.#evidence, proof, last) ||
-        (last.end === undefined &&
-          last.missedBy.size === 0 &&
-          (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true))));
+      last?.end === undefined &&
+      last?.missedBy.size === 0 &&
+      (last.term !== undefined || (proof.kind === 'deposed' && this.#evidence.parts.profile.logsSparsely === true));
     const isEarlier =
       last !== undefined &&
       (term ?? Infinity) < (last.term ?? 0) &&
       (proof.kind !== 'won' || mayPrecede(this.#evidence, proof, last.proof));
-    this.all.splice(this.all.length - (isOfPast || (isEarlier && this.#sinceRecreation.size > 0) ? 1 : 0), 0, tenure);
+    const mayHaveWoken = isByItsEnd && proof.by === leader && !this.#lastOf.has(leader);
+    const successor = mayHaveWoken ? findSuccessorOfWokenLeader(this.#evidence, proof, this.all) : -1;
+    const isBeforeLast = isOfPast || (isEarlier && this.#sinceRecreation.size > 0);
+    this.all.splice(successor >= 0 ? successor : this.all.length - (isBeforeLast ? 1 : 0), 0, tenure);
     this.#sinceRecreation.add(tenure);
     this.#lastOf.set(leader, tenure);
     return tenure;
