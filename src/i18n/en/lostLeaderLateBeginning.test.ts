@@ -70,6 +70,14 @@ describe('a frozen leader that wakes up', () => {
     expect(changesOf('consulBeginsInFreeze').at(-1)).toMatchObject({ mayBeLonger: true });
   });
 
+  // The leader n1 and n3 were frozen for 2.5 s. n2 campaigned meanwhile, and won 3.1 s after the freeze began.
+  it('wasn’t disturbed by the follower that campaigned meanwhile', () => {
+    const change = changesOf('consulBriefFreeze').at(-1);
+    expect(change).toMatchObject({ from: 'n1', to: 'n2' });
+    expect(change?.cause).not.toBe('disturbed');
+    expect(change?.withoutLeaderMs?.[1]).toBeGreaterThan(3100);
+  });
+
   // n2 was frozen for 19 s, and was replaced within 1.4 s.
   it('doesn’t date the election by its own late vote', () => {
     expect(changesOf('etcdLateVote')[0]?.withoutLeaderMs?.[0]).toBeLessThan(1400);

@@ -9,7 +9,7 @@ import { type LogTimeMs, MAX_CLOCK_SKEW_MS } from '../timestamps.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
 import { type EvidenceIndex, type LossEvidenceLine, MAX_EVIDENCE_PER_KIND } from './evidenceIndex.ts';
 import { UNKNOWN_WRITER } from './leaderReport.ts';
-import { findSuccessorOfWokenLeader } from './replacedLeaders.ts';
+import { findSuccessorOfWokenLeader } from './wokenLeaders.ts';
 import { isStaleHeartbeat } from './staleHeartbeats.ts';
 import type { MemberStateIndex } from './stateIndex.ts';
 

@@ -1,4 +1,5 @@
-/** Recognises a former leader that wakes from a freeze, and acts as the leader for a moment although it was replaced before. */
+/** Recognises a leader that wakes from a freeze, and acts as the leader for a moment although it was lost before. */
+import { ORDER_MS, REPEAT_MS } from './connectionErrors.ts';
 import { type EvidenceIndex, loggedActivityStartTime, type LossEvidenceLine } from './evidenceIndex.ts';
 import { WAKING_MS } from './stateIndex.ts';
 
@@ -23,4 +24,16 @@ function goesOnToFollow(evidence: EvidenceIndex, { by, at }: LossEvidenceLine, {
   const named = evidence.find(['missed', 'follows'], at, Infinity, by).find(({ peer }) => peer !== undefined && peer !== by);
   if (named?.peer !== leader || !evidence.parts.unfiltered.has(leader)) return false;
   return evidence.find(['won', 'acquired', 'start'], proof.latest + 1, named.at, leader).length === 0;
+}
+
+/**
+ * Returns whether a leader with a lease logged nothing from a follower's `campaign` until just before its own `end`. Had it been running, it
+ * would have refused the vote at once, or have reported that it couldn't reach the follower.
+ */
+export function sleptThroughCampaign(evidence: EvidenceIndex, end: LossEvidenceLine, campaign: LossEvidenceLine | undefined): boolean {
+  const { profile, unfiltered, isTimed } = evidence.parts;
+  if (campaign === undefined || profile.hasLeaderLease !== true || !isTimed || !unfiltered.has(end.by)) return false;
+  const before = evidence.lineBefore(end.by, end.at - ORDER_MS);
+  const wasReported = evidence.find('noContact', campaign.at - REPEAT_MS, end.at, end.by).some(({ peer }) => peer === campaign.by);
+  return end.at - campaign.latest > 2 * ORDER_MS && before !== undefined && before.latest < campaign.at && !wasReported;
 }
