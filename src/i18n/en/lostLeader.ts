@@ -197,8 +197,9 @@ function whyElectionTookLong(report: LeaderChangeReport, change: LeaderChange, d
   if (voters === 1) return `The only voter was ${certain ? '' : 'probably '}missing.`;
   const needed = `An election needs ${voters === 2 ? 'both' : `${spellNumber(Math.floor(voters / 2) + 1)} of ${spellNumber(voters)}`} nodes${assumptionAboutVoters(delay)}.`;
   const [probably, time] = [certain ? '' : 'probably ', ms < report.electionTimeout.ms ? '' : ` for ${formatDuration(ms)}`];
+  // Members that would be a majority together weren't all waiting at the same time.
   const left =
-    waiting.length === 0
+    waiting.length === 0 || waiting.length > voters / 2
       ? `Too few were ${probably}up and in touch with each other${time}.`
       : `${formatMemberNames(waiting)} ${pluralize(waiting.length, 'was', 'were')} ${probably}alone${time}.`;
   const mayBeElsewhere = change.missing.every(({ state }) => state === 'unreachable');
