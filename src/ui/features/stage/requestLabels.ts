@@ -31,8 +31,8 @@ export function requestLabelsWidth(lines: readonly UserSentRequestLabel[]): numb
   return Math.max(MIN_WIDTH, Math.ceil(widest / WIDTH_STEP) * WIDTH_STEP);
 }
 
-/** Enough for `read x (lease)`. */
-const MAX_COMMAND_CHARS = 14;
+/** As many as fit in 120 px. */
+const MAX_COMMAND_CHARS = 16;
 /** The most characters to show of a value that was read, since it is only part of the outcome's text. */
 const MAX_VALUE_CHARS = 7;
 const MAX_OUTCOME_CHARS = 22;
