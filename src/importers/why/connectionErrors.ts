@@ -87,12 +87,6 @@ export function isClosedByNetwork(evidence: EvidenceIndex, { by, at }: LossEvide
   return witness !== undefined && evidence.find('link', from, to, by).some(({ peer, error }) => peer === witness.by && error === 'closed');
 }
 
-/** Returns whether the writer has just connected to the peer, so that etcd's prober may be repeating an older error. */
-export function followsReconnection(evidence: EvidenceIndex, { by, peer, at }: LossEvidenceLine): boolean {
-  if (evidence.parts.profile.product !== 'etcd' || !evidence.parts.unfiltered.has(by)) return false;
-  return evidence.find('linkUp', at - STALE_ERROR_MS, at, by).some((line) => line.peer === peer);
-}
-
 /**
  * Returns whether a line has a refusal that etcd's prober has been repeating since the peer restarted. If the peer freezes then, no probe ends
  * that could replace the error. A peer that had ended again would have closed its connections.
@@ -102,5 +96,6 @@ export function repeatsOldRefusal(evidence: EvidenceIndex, { by, peer, at, error
   const connected = evidence.find('linkUp', at - REPEAT_MS, at, by).findLast((line) => line.peer === peer);
   if (connected === undefined) return false;
   const errors = evidence.find('link', connected.at, at, by).filter((line) => line.peer === peer);
-  return errors[0]?.error === 'refused' && errors[0].at - connected.at < STALE_ERROR_MS && errors.every((line) => line.error !== 'closed');
+  const firstRefusedAt = errors.find((line) => line.error === 'refused')?.at ?? at;
+  return firstRefusedAt - connected.at < STALE_ERROR_MS && errors.every((line) => line.error !== 'closed');
 }

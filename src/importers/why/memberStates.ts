@@ -8,7 +8,6 @@
 import type { LogTimeMs } from '../timestamps.ts';
 import { type Absence, classifyAbsence, isDown, keepEnds, newAbsence, reportsLeaderLoss, showsStarts, silenceLimitMs } from './absences.ts';
 import {
-  followsReconnection,
   hasLapsed,
   isClosedByNetwork,
   isTimeoutHealedAtOnce,
@@ -324,7 +323,6 @@ class MemberStateTracker {
     const isRefused = item.error === 'refused';
     const { absence } = member;
     if (isRefused && (absence?.closed.length ?? 0) === 0 && item.at - member.startedAt < STALE_ERROR_MS) return;
-    if (isRefused && absence === undefined && followsReconnection(this.#evidence, item)) return;
     if ((absence === undefined || !isDown(absence)) && repeatsOldRefusal(this.#evidence, item)) return;
     // A member that is back closes the connections that timed out meanwhile.
     if (!isRefused && this.#isEffectOfHanging(member, item)) return;
