@@ -19,6 +19,7 @@ import { isNoticedAfterSkippedTerms, isLossNoticedPromptly, lastKnownLeadingTime
 import type { LeaderLossFacts } from './explicitCauses.ts';
 import { dateProgramLoss, firstUnloggedElection } from './programCauses.ts';
 import { isNotRunning, WAKING_MS } from './stateIndex.ts';
+import { isCastOnWaking } from './wokenLeaders.ts';
 
 /** The fields of a `LeaderChange` that describe the time without a leader. */
 export type LeaderlessPeriod = Pick<LeaderChange, 'at' | 'withoutLeaderMs' | 'isDated' | 'mayBeLonger' | 'leaderlessUntil' | 'leaderless'>;
@@ -343,11 +344,6 @@ function notYetElectedUntil(context: LeaderLossFacts): number {
   if (next.isResumed === true) return Math.min(until, states.freezeBetween(next.leader, noticed.at, until)?.until ?? -Infinity);
   if (next.proof.kind === 'won') return next.proof.at;
   return findVotesForLeader(evidence, next, noticed.at).find((vote) => !isCastOnWaking(evidence, vote))?.at ?? -Infinity;
-}
-
-/** A leader that wakes from a freeze grants the votes that were requested meanwhile, long after those elections have ended. */
-function isCastOnWaking(evidence: EvidenceIndex, { by, at, latest }: LossEvidenceLine): boolean {
-  return evidence.find('lateHeartbeat', at - WAKING_MS, latest + WAKING_MS, by).some(({ ms = 0 }) => ms > 2 * evidence.electionTimeout.ms);
 }
 
 /** Returns the votes that other members gave a leader for its term, from time `from` up to the line that shows it leading. */

@@ -20,7 +20,7 @@ import { findLeaderFreeze } from './missingMembers.ts';
 import { isAnyLogMissing, logIncludesStepDowns } from './logCoverage.ts';
 import { type LeaderLossCauseDetector, connectionErrorsToMember, type LeaderLossFacts } from './explicitCauses.ts';
 import type { LeaderLossEvidenceKind } from './evidence.ts';
-import { sleptThroughCampaign } from './wokenLeaders.ts';
+import { wasSilentDuringCampaign } from './wokenLeaders.ts';
 
 /** A line that explains a loss can be logged up to this long after it. */
 const MAX_REPORT_DELAY_MS = 600_000;
@@ -343,7 +343,7 @@ export const diagnoseDisruptiveMember: LeaderLossCauseDetector = (context) => {
   const heldLease = turnedDown.some(({ by, latest }) => (by === leader ? latest < end.at - timeout / 2 : latest > end.at - timeout));
   const wasLeading = heldLease || next?.leader === leader || (later.term ?? 0) > (old?.term ?? Infinity) + 1;
   const wasAway = evidence.find('noContact', end.at - 60_000, end.at - timeout / 2, leader).some((item) => item.peer === peer);
-  if (!wasLeading && sleptThroughCampaign(evidence, end, alone[0])) return undefined;
+  if (!wasLeading && wasSilentDuringCampaign(evidence, end, alone[0])) return undefined;
   // If a new leader is reported sooner than any timer could have fired, its election was already over.
   if (!wasLeading && !wasAway && next !== undefined && next.proof.kind !== 'won' && next.proof.latest < end.at + MARGIN_MS)
     return undefined;

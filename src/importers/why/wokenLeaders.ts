@@ -30,10 +30,15 @@ function goesOnToFollow(evidence: EvidenceIndex, { by, at }: LossEvidenceLine, {
  * Returns whether a leader with a lease logged nothing from a follower's `campaign` until just before its own `end`. Had it been running, it
  * would have refused the vote at once, or have reported that it couldn't reach the follower.
  */
-export function sleptThroughCampaign(evidence: EvidenceIndex, end: LossEvidenceLine, campaign: LossEvidenceLine | undefined): boolean {
+export function wasSilentDuringCampaign(evidence: EvidenceIndex, end: LossEvidenceLine, campaign: LossEvidenceLine | undefined): boolean {
   const { profile, unfiltered, isTimed } = evidence.parts;
   if (campaign === undefined || profile.hasLeaderLease !== true || !isTimed || !unfiltered.has(end.by)) return false;
   const before = evidence.lineBefore(end.by, end.at - ORDER_MS);
   const wasReported = evidence.find('noContact', campaign.at - REPEAT_MS, end.at, end.by).some(({ peer }) => peer === campaign.by);
   return end.at - campaign.latest > 2 * ORDER_MS && before !== undefined && before.latest < campaign.at && !wasReported;
+}
+
+/** Returns whether a leader cast this vote on waking from a freeze, when the election may have been over for long. */
+export function isCastOnWaking(evidence: EvidenceIndex, { by, at, latest }: LossEvidenceLine): boolean {
+  return evidence.find('lateHeartbeat', at - WAKING_MS, latest + WAKING_MS, by).some(({ ms = 0 }) => ms > 2 * evidence.electionTimeout.ms);
 }
