@@ -33,9 +33,15 @@ function* mistakesAboutNode(expected: Json, actual: ScenarioNodeState | undefine
     if (valueAt(expected, ['role']) !== undefined) yield mistakeAt(`${path}.role`, 'nodeDown');
     if (valueAt(expected, ['state']) !== undefined) yield mistakeAt(`${path}.state`, 'nodeDown');
   }
-  const write = valueAt(expected, ['log', 'not', 'contains', 'command', 'set']);
-  const isApplied = Array.isArray(write) && typeof write[0] === 'string' && valueAt(actual.state, [write[0]]) === write[1];
-  if (isApplied && actual.firstIndex > 1) yield mistakeAt(`${path}.log`, 'inSnapshot');
+  if (isOnlyInSnapshot(valueAt(expected, ['log', 'not', 'contains', 'command', 'set']), actual))
+    yield mistakeAt(`${path}.log`, 'inSnapshot');
+}
+
+/** Returns whether a node has applied the `set` with these operands, and no longer has its entry. */
+function isOnlyInSnapshot(operands: unknown, { firstIndex, state, log }: ScenarioNodeState): boolean {
+  const [key, value] = Array.isArray(operands) ? (operands as readonly unknown[]) : [];
+  if (firstIndex === 1 || typeof key !== 'string' || typeof value !== 'string' || valueAt(state, [key]) !== value) return false;
+  return !log.some(({ command }) => JSON.stringify(valueAt(command, ['set'])) === JSON.stringify(operands));
 }
 
 /** Finds a forbidden reason that is only a part of an actual one. */

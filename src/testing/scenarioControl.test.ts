@@ -291,6 +291,18 @@ describe('an expectation that passes by mistake', () => {
     expect(after(isAbsent)).toMatchObject({ ok: false, unchecked: [] });
   });
 
+  it('gets no note about a snapshot if the entry is still in the log, or has no value', () => {
+    const mistakes = (set: readonly string[]) =>
+      after(
+        { compact: { node: 'S1' } },
+        { propose: { to: 'S1', set: ['y', '2'] } },
+        { settle: true },
+        { expect: { nodes: { S1: lacks({ set }) } } },
+      ).unchecked.map(({ mistake }) => mistake);
+    expect(mistakes(['y', '2'])).toEqual([]);
+    expect(mistakes(['z'])).toEqual(['impossibleCommand']);
+  });
+
   it('gets a note if it forbids only a part of a reason', () => {
     const forbid = (reason: string) =>
       after({ propose: { to: 'S2', set: ['y', '2'] } }, { expect: { requests: { not: { contains: { reason } } } } });
